@@ -3,6 +3,7 @@ import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { ordinaryPace } from '../contract/pace.ts';
 import { replicationOf } from '../contract/replication.ts';
+import { isOfAbsences } from '../faults/heldFault.ts';
 import { choose } from '../text/choice.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { Plan } from '../engine/plan.ts';
@@ -86,6 +87,8 @@ function mergesConflicts(planned: Planned): boolean {
 /** Whether a pass needs a failover that the other profiles may not bring about. */
 function needsHeldFault(planned: Planned, hasRounds: boolean): boolean {
   const { target, model, config } = planned;
+  // What a program does without a node is not known until each has been taken away.
+  if (config.submission !== undefined && config.schedule.some(isOfAbsences)) return true;
   if (config.failover !== 'required') return false;
   if (!hasElections(planned)) return true;
   // Rounds wait for the election of a system that is known to have one.

@@ -162,12 +162,13 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
   return { ...result, shard: { ...shard, ...campaign, trials } };
 }
 
-/** A few seeds may end before the turn of the profile that holds a fault. Runs it if the verdict needs it, and says so. */
+/** A few seeds may end before the turn of the profile that holds a fault. Runs it if nothing else tested a failover, and says so. */
 async function addFailoverSeed(workers: Workers, range: SeedRange, tally: Tally): Promise<readonly Phrase[]> {
   const { campaign } = workers;
   const { seeds, failures, gaps, failover } = tally.summary();
-  const isWithheld = seeds === range.count && failures.length === 0 && gaps.length > 0;
-  if (!isWithheld || failover?.untested !== 'too-short') return [];
+  const isWithheld = gaps.length > 0 && failover?.untested === 'too-short';
+  const isOpen = failover?.untested === 'unstated' || failover?.untested === 'no-leader';
+  if (seeds !== range.count || failures.length > 0 || !(isWithheld || isOpen)) return [];
   const rotation = campaign.profiles.map((_, turn) => range.first + turn);
   const seed = rotation.slice(range.count).find((one) => profileOf(campaign, one).holdsFault);
   if (seed === undefined) return [];

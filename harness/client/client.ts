@@ -110,7 +110,7 @@ interface Refused {
 interface PendingOperation {
   readonly operation: ClientOperation;
   readonly request: WireRequest;
-  readonly deadlineNs: number;
+  deadlineNs: number;
   readonly resend: 'no' | 'after' | 'late';
   /** Attempts in flight. */
   open: { id: number; node: NodeId }[];
@@ -244,6 +244,14 @@ export class Client {
       if (result !== null) return result;
     }
     return null;
+  }
+
+  /** Moves the deadline of the current operation to now. It ends at the next `onTimer`, or after a short pause. */
+  giveUp(nowNs: number): void {
+    const { current } = this;
+    if (current === null) return;
+    current.deadlineNs = nowNs;
+    if (current.pause === null) this.timerNs = nowNs;
   }
 
   /** A refusal was decided by executing the operation, whatever its status would mean otherwise. */

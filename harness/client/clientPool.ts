@@ -20,6 +20,7 @@ import { serviceOf } from './profile.ts';
 import type { RefusalReader } from './refusals.ts';
 import { Routing } from './routing.ts';
 import { SideChoice, type Sides } from './sides.ts';
+import { WaitingWrites } from './waitingWrites.ts';
 import type { RunView } from '../contract/runView.ts';
 import { specOfWorkload, type Workload, type WorkloadOptions } from '../generator/workload.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
@@ -111,6 +112,7 @@ export class ClientPool {
   private sides: SideChoice | null = null;
   private readonly sidesPrng: Prng;
   private readonly routing: Routing | undefined;
+  private waiting: WaitingWrites | undefined;
 
   constructor(options: ClientPoolOptions) {
     const { config, workload, prng } = options;
@@ -217,6 +219,26 @@ export class ClientPool {
     this.sides = isPossible ? new SideChoice(sides, config.concurrency, this.sidesPrng) : null;
     for (const { dispatch } of this.threads) if (dispatch !== null) this.chooseSide(dispatch);
     return isPossible;
+  }
+
+  /** From now on, some writes that go to this node wait for up to `timeoutMs`. See `WaitingWrites`. */
+  startWaiting(node: NodeId, timeoutMs: number, onWrite: () => void): void {
+    const entrance = this.nodes.includes(node) ? node : undefined;
+    this.waiting = new WaitingWrites(entrance, this.threads.length, timeoutMs, onWrite);
+  }
+
+  get isWaiting(): boolean {
+    return (this.waiting?.threads.size ?? 0) > 0;
+  }
+
+  /** The writes that are still waiting time out now. */
+  endWaiting(nowNs: number): void {
+    for (const number of this.waiting?.threads ?? []) {
+      const { client } = this.threadOf(number);
+      client.giveUp(nowNs);
+      this.options.setTimer(number, client.timerNs);
+    }
+    this.waiting = undefined;
   }
 
   /** When the oldest operation in flight was invoked; infinite if there is none. */
@@ -381,7 +403,9 @@ export class ClientPool {
     const { hasChanged } = thread;
     const isReadOnly = this.observers.includes(invocation.f) || isObserver(action.kind);
     const isPinned = invocation.node !== undefined;
-    const { timeoutMs, omits, level, isOfLog } = invocation;
+    const { omits, level, isOfLog } = invocation;
+    const waits = !isReadOnly && this.waiting?.admits(number, node) === true;
+    const timeoutMs = waits ? this.waiting!.timeoutMs : invocation.timeoutMs;
     thread.client.invoke(
       {
         process,
@@ -407,6 +431,7 @@ export class ClientPool {
     const thread = this.threadOf(number);
     this.options.setTimer(number, thread.client.timerNs);
     if (result === null) return;
+    this.waiting?.threads.delete(number);
     const { dispatch, action } = thread;
     assert(dispatch !== null && action !== null, 'a completion must match the invocation of its thread');
     const { invocation } = dispatch;

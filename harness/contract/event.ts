@@ -114,11 +114,20 @@ export const recoveryWriteEvent = 'recovery-write';
 /** The nemesis event that names the replicas behind a proxy that were read directly (harness/run/replicaReads.ts). */
 export const replicasEvent = 'replicas';
 
+/** The nemesis event that names the nodes that are cut off during the reads after it (harness/run/absences/readsWithout.ts). */
+export const awayEvent = 'reads-without';
+
 /** The nemesis event with the steps of an edge case that contradicted the spec (harness/run/edgeCases.ts). */
 export const edgeCaseEvent = 'edge-case';
 
 /** Stands in for a client's note in an imported history (history/formats/clientNotes.ts). */
 export const noteEvent = 'client-note';
 
-/** Nemesis events that only report something. They change nothing in the cluster, so reads before them stay final. */
-export const findingEvents: readonly string[] = [noteEvent, recoveryWriteEvent, replicasEvent, edgeCaseEvent];
+/** Nemesis events that only report something. They change no data in the cluster, so reads before them stay final. */
+export const findingEvents: readonly string[] = [
+  noteEvent,
+  recoveryWriteEvent,
+  replicasEvent,
+  awayEvent,
+  edgeCaseEvent,
+];

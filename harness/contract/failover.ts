@@ -1,8 +1,9 @@
 /** What a run or a campaign shows about the replacement of its leader. */
+import type { RunConfig } from './config.ts';
 
 /**
- * Whether a pass needs a failover, once a leader is known. It does not if no other node could take over, if the user gave
- * the schedule or the time limit, or if no fault of the run can be held on the leader.
+ * Whether a pass needs a failover. It does not if the system claims none, if the user gave the schedule or the time limit, or
+ * if no fault of the run can be held on the leader.
  */
 export type FailoverDemand = 'required' | 'fixed-leader' | 'own-timing' | 'no-fault';
 
@@ -17,11 +18,18 @@ export interface LeaderObservations {
   readonly changes: number;
 }
 
-/** Why no change of leader was seen, the most telling first. `kept`: a fault was held to its limit. */
+/**
+ * Why no change of leader was seen, the most telling first.
+ * - `kept`: a fault was held to its limit.
+ * - `one-writer`: clients write only at the first node, so they could not see another take over.
+ * - `unstated`: the manifest does not say whether a node can take over, and the run did not find out.
+ */
 export const untestedReasons = [
   'kept',
+  'one-writer',
   'too-short',
   'fixed-leader',
+  'unstated',
   'own-timing',
   'no-leader',
   'no-fault',
@@ -29,7 +37,24 @@ export const untestedReasons = [
 export type UntestedReason = (typeof untestedReasons)[number];
 
 export interface FailoverReport {
+  /** Those that were seen. */
   readonly leaderChanges: number;
-  /** Set if there were none. */
+  /** Set if there were none, unless the others served without each node. */
   readonly untested?: UntestedReason;
+  /** No leader was identified, so its changes could not be counted. */
+  readonly isLeaderUnknown?: true;
+  /** Each node was taken away, and the others accepted a write within this time. */
+  readonly servedWithinMs?: number;
+  /** For `kept`: how long the node was away, if not `holdLimitSeconds`. */
+  readonly awaySeconds?: number;
+}
+
+/** Whether a program's leader counts as fixed only by the default of its model, about which its manifest says nothing. */
+export function isTakeoverUnstated({
+  submission,
+  nodes,
+  options,
+}: Pick<RunConfig, 'submission' | 'nodes' | 'options'>): boolean {
+  if (submission === undefined || nodes < 2) return false;
+  return options['failover'] === 'none' && submission.manifest.options?.['failover'] === undefined;
 }

@@ -2,6 +2,7 @@
  * The nemesis events of a history as a typed union. A history stores them as a name and free fields, as Jepsen does.
  * Code that decides anything reads them through `decodeFaultEvent`, which accepts the events of every release.
  */
+import { absenceEvent, type Absence } from './absence.ts';
 import { fieldsOf, type Json, type JsonObject } from '../base/json.ts';
 import { recoveryWriteEvent, replicasEvent, type Op } from './event.ts';
 import { decodeProcessFailure, type ProcessFailure } from './processFailure.ts';
@@ -74,6 +75,7 @@ type Details =
   | { readonly kind: 'recovery-waived' }
   | { readonly kind: 'no-situation'; readonly cause: SituationCause }
   | { readonly kind: 'failover'; readonly outcome: HoldOutcome | undefined }
+  | (Absence & { readonly kind: 'absence' })
   /** A random run began to bring about a situation, or saw it arise. */
   | { readonly kind: 'situation' | 'situation-arose'; readonly name: string }
   /** `isCutShort`: the run ended before the situation arose. */
@@ -157,6 +159,8 @@ function namedDetails(kind: string, fields: JsonObject): Details {
       return { kind, cause: situationCauses.find((cause) => cause === fields['cause']) ?? 'unfinished' };
     case 'failover':
       return { kind, outcome: holdOutcomes.find((outcome) => outcome === fields['outcome']) };
+    case absenceEvent:
+      return node === undefined ? { kind: 'other' } : { kind, node, ...absenceIn(fields) };
     case situationEvents.tried:
     case situationEvents.arose:
       return { kind, name: stringIn(fields['name']) ?? '' };
@@ -186,6 +190,14 @@ function namedDetails(kind: string, fields: JsonObject): Details {
 function failuresIn(value: Json | undefined): FaultEvent['failures'] {
   const stored = Object.entries(fieldsOf(value));
   return new Map(stored.map(([node, failure]) => [node, decodeProcessFailure(failure)]));
+}
+
+function absenceIn({ awayMs, servedMs, isUnasked }: JsonObject): Omit<Absence, 'node'> {
+  return {
+    awayMs: numberIn(awayMs) ?? 0,
+    servedMs: numberIn(servedMs) ?? null,
+    ...(isUnasked === true && { isUnasked }),
+  };
 }
 
 function diskWritesIn({ watched, synced, unfollowed, spared, readBack }: JsonObject): DiskWrites {

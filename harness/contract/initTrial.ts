@@ -33,6 +33,8 @@ export interface TrialRequest {
   readonly mayDownload: boolean;
   /** Kill all nodes at the end, to see whether they keep their data. */
   readonly kills: boolean;
+  /** Cut off each node in turn, to see whether the others serve. */
+  readonly cuts: boolean;
   /** Set if the manifest's mapping is known to work. */
   readonly only?: 'restart' | undefined;
 }
@@ -95,4 +97,14 @@ export interface Mapped {
   readonly losesData: boolean;
   /** An adapter's `setup` had joined the nodes, and writes no longer spread once they had been killed. */
   readonly forgetsSetup?: boolean;
+  /** Absent if the nodes were not cut off. */
+  readonly takeover?: Takeover | undefined;
+}
+
+/** What happened when each node was cut off in turn. */
+export interface Takeover {
+  /** For each node without which the others accepted a write, how long that took. */
+  readonly servedMs: readonly number[];
+  /** The number of the node without which they accepted none. It ended the turns. */
+  readonly needed?: number;
 }

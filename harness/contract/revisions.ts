@@ -79,6 +79,10 @@ const since = {
   'spaced-elements': 3,
   /** C++'s `std::random_device` takes its numbers from the seed (guests/native/x64/randomDevice.ts). */
   'seeded-random-device': 3,
+  /** A held fault takes each node away in turn, and not only a known leader (run/absences). */
+  absences: 3,
+  /** A node behind a proxy is not blamed for a crash just after a direct read has timed out (run/replicaSurvey.ts). */
+  'survey-aftermath': 3,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

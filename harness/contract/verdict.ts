@@ -27,6 +27,8 @@ export interface Anomaly extends Coded {
   readonly dependencies?: readonly Dependency[];
   /** For an operation that was too slow. */
   readonly seconds?: { readonly took: number; readonly limit: number };
+  /** For replicas behind a proxy: the node that was cut off during the later of the two reads. */
+  readonly away?: string;
 }
 
 /** Why the transaction invoked at `from` must precede the one invoked at `to`. */

@@ -1,30 +1,48 @@
-/** Decides whether a pass needs a failover, and plans the fault that brings one about. */
-import type { RunConfig } from '../contract/config.ts';
-import type { FailoverDemand } from '../contract/failover.ts';
-import { replicationOf, type Replication } from '../contract/replication.ts';
+/** Decides whether a pass needs a failover, and plans the held faults that bring one about. */
+import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
+import { isTakeoverUnstated, holdLimitSeconds, type FailoverDemand } from '../contract/failover.ts';
+import { paceOf } from '../contract/pace.ts';
+import { replicationOf, whyNoProgress, type Claimant, type Replication } from '../contract/replication.ts';
+import { applies } from '../contract/revisions.ts';
+import { rosterOf } from '../contract/roster.ts';
+import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { System } from '../contract/system.ts';
-import { heldEntries, leaderRemovals } from '../faults/heldFault.ts';
+import { splitFaults } from '../faults/briefFaults.ts';
+import { absenceEntries, absenceLimits, heldEntries, leaderRemovals } from '../faults/heldFault.ts';
 
 export interface FailoverTiming {
   /** Whether the user gave the schedule or the time limit. */
   readonly isOwnTiming: boolean;
+  /** Whether the user chose the kinds of fault. */
+  readonly hasOwnFaults: boolean;
   /** Whether the run may end with a held fault. */
   readonly holdsFault: boolean;
+  /** The names of the options that the user set. */
+  readonly chosen: readonly string[];
+  readonly revision?: number | undefined;
 }
 
-export function withFailover(config: RunConfig, model: System, timing: FailoverTiming): RunConfig {
-  const replication = replicationOf(model, config);
+interface Planned extends Claimant {
+  readonly model: System;
+}
+
+export function withFailover(planned: Planned, timing: FailoverTiming): RunConfig {
+  const { config, model } = planned;
   // A directed test brings about its own situation.
-  if (replication.leadership === 'none' || config.test !== undefined) return config;
+  if (config.test !== undefined) return config;
+  const replication = replicationOf(model, config);
   const builtIn = config.faults.filter((fault) => model.customFaults?.includes(fault) !== true);
   const removals = leaderRemovals(builtIn, model.declaredFaults);
-  const failover = demandOf(replication, removals.length > 0, timing);
-  if (failover !== 'required' || !timing.holdsFault) return { ...config, failover };
-  return {
-    ...config,
-    failover,
-    schedule: [...config.schedule, ...heldEntries(removals, config)],
-  };
+  const failover =
+    replication.leadership === 'none' ? undefined : demandOf(replication, removals.length > 0, timing);
+  const isRequired = failover === 'required';
+  let held: readonly ScheduleEntry[] = [];
+  if (timing.holdsFault && takesEachNode(planned, builtIn, timing)) {
+    // A test lists its own faults.
+    const isLeftToOrdeal = !timing.isOwnTiming && !timing.hasOwnFaults && config.system === undefined;
+    if (isRequired || isLeftToOrdeal) held = absenceEntries(builtIn, absenceLimitMs(planned, timing), config);
+  } else if (timing.holdsFault && isRequired) held = heldEntries(removals, config);
+  return { ...config, ...(failover && { failover }), schedule: [...config.schedule, ...held] };
 }
 
 function demandOf(
@@ -35,4 +53,28 @@ function demandOf(
   if (!mayFailOver) return 'fixed-leader';
   if (!canRemoveLeader) return 'no-fault';
   return isOwnTiming ? 'own-timing' : 'required';
+}
+
+/** A test that gives its nodes several roles, or aims its faults, has said which nodes it can do without. */
+function takesEachNode(
+  { model, config }: Planned,
+  faults: readonly string[],
+  { revision }: FailoverTiming,
+): boolean {
+  const { nodes, roles } = rosterOf(model, config.options, config.nodes);
+  const hasRoles = model.rolesAt !== undefined && Object.keys(roles).length > 1;
+  const isAimed = splitFaults(faults, model.declaredFaults).aimed.length > 0;
+  return applies('absences', revision) && nodes.length > 1 && !hasRoles && !isAimed;
+}
+
+function absenceLimitMs(planned: Planned, { chosen }: FailoverTiming): number {
+  const { model, config } = planned;
+  const { leadership } = replicationOf(model, config);
+  const others = rosterOf(model, config.options, config.nodes).nodes.slice(1);
+  const isKnown = testsReferenceModel(config) || leadership === 'none';
+  const isFixed = leadership === 'fixed' && (!isTakeoverUnstated(config) || chosen.includes('failover'));
+  if (isFixed || (isKnown && whyNoProgress(planned, others) === 'too-few')) return absenceLimits.shortMs;
+  // A database's failover may be far slower than that of a program.
+  if (config.system !== undefined) return 1000 * holdLimitSeconds;
+  return Math.max(absenceLimits.usualMs, 2000 * (paceOf(config)?.failoverSeconds ?? 0));
 }

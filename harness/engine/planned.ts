@@ -3,6 +3,7 @@ import { hookedFault } from '../contract/memberHooks.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
+import { absencesMaxMs } from '../run/absences/absences.ts';
 import { holdMaxMs } from '../run/leader/failoverHold.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { Runner } from '../run/runner.ts';
@@ -19,7 +20,7 @@ export function deadlineMsOf({ target, model, config, workload }: Plan): number 
   // Both healing and recovery may wait for a node to start.
   const restartsMs = 2 * (target.startupMs ?? 0) + rejoinMsOf({ target, config });
   const endingMs = graceMs * stretchOf(paceOf(config));
-  const mainMs = config.timeLimitSeconds * 1000 + holdMaxMs(config.schedule);
+  const mainMs = config.timeLimitSeconds * 1000 + holdMaxMs(config.schedule) + absencesMaxMs(config);
   return mainMs + endingMs + settleMs + restartsMs + (workload.finalMs ?? 0);
 }
 

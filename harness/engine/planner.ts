@@ -73,6 +73,8 @@ export interface PlanSettings extends RunSettings {
   readonly hasDefaultTimeLimit?: true;
   /** The model is not told the regions of `latency`, as in what was stored before models were. */
   readonly ignoresRegions?: boolean;
+  /** See contract/revisions.ts. Default: the newest. */
+  readonly revision?: number | undefined;
 }
 
 interface SeededSettings extends PlanSettings {
@@ -162,8 +164,7 @@ export function planSeeded<Model extends System>(
     workload,
     profile,
     config: withFailover(
-      withSituationDefaults(config, model, settings),
-      model,
+      { config: withSituationDefaults(config, model, settings), model, profile },
       timingOf(settings, isScripted),
     ),
     defaultFaults,
@@ -196,13 +197,12 @@ function allowsSituations({ prefersSituations, faultInterval }: PlanSettings): b
   return prefersSituations === true && faultInterval === undefined;
 }
 
-function timingOf(
-  { timeLimit, hasDefaultTimeLimit, mix }: PlanSettings,
-  isScripted: boolean,
-): FailoverTiming {
-  if (mix?.holdsFault === true) return { isOwnTiming: isScripted, holdsFault: true };
+function timingOf(settings: PlanSettings, isScripted: boolean): FailoverTiming {
+  const { timeLimit, hasDefaultTimeLimit, mix, revision, set = [] } = settings;
+  const choices = { revision, hasOwnFaults: settings.faults !== undefined, chosen: set.map(optionName) };
+  if (mix?.holdsFault === true) return { ...choices, isOwnTiming: isScripted, holdsFault: true };
   const hasOwnLimit = timeLimit !== undefined && hasDefaultTimeLimit !== true;
-  return { isOwnTiming: isScripted || hasOwnLimit, holdsFault: mix === undefined };
+  return { ...choices, isOwnTiming: isScripted || hasOwnLimit, holdsFault: mix === undefined };
 }
 
 /** A slow program gets the same operations and faults in slow motion. Otherwise no fault would outlast its timeouts. */

@@ -50,7 +50,7 @@ export async function recordedOf(
   const linkMessages = Object.values(linkCounts).reduce((sum, count) => sum + count, 0);
   return {
     history,
-    failure: sampled?.failure ?? null,
+    failure: sampled?.failure ?? run.stall ?? null,
     interrupted,
     sampled,
     probes: view.probes,

@@ -62,6 +62,7 @@ const internal = [
   'isAdded',
   'outlastsWriteMs',
   'outlastsLeaderMs',
+  'eachNode',
   'erases',
   'as',
   'situation',

@@ -116,7 +116,7 @@ export function faultWarnings(
   const injected = Object.values(reports).some((report) => report.injected > 0);
   const unknown = unknownLeaderWarnings(events, aim);
   if (unknown.length > 0) warnings.push(...unknown);
-  else if (injected && aim === 'chance' && Object.values(reports).every(({ leaderHit }) => leaderHit === 0))
+  else if (injected && aim === 'chance' && !mayHaveHitLeader(reports, events))
     warnings.push(message('leader-never-hit'));
   for (const event of events) {
     if (event.kind === 'members-given-up') warnings.push(message('members-not-restored'));
@@ -128,11 +128,22 @@ export function faultWarnings(
   return warnings;
 }
 
+/** A run that takes each node away hits the leader, whether it knows that or not. */
+function mayHaveHitLeader(
+  reports: Readonly<Record<string, FaultReport>>,
+  events: readonly FaultEvent[],
+): boolean {
+  return (
+    Object.values(reports).some(({ leaderHit }) => leaderHit > 0) ||
+    events.some(({ kind }) => kind === 'absence')
+  );
+}
+
 /** Empty if the leader was known whenever a fault started, or is known to have been hit. */
 export function unknownLeaderWarnings(events: readonly FaultEvent[], aim: LeaderAim): readonly Phrase[] {
   if (aim === 'none') return [];
   if (events.some(({ kind }) => kind === 'each-node-tried')) return [message('each-node-tried')];
-  if (aim === 'script') return [];
+  if (aim === 'script' || events.some(({ kind }) => kind === 'absence')) return [];
   const starts = events.filter((event) => event.kind === 'start');
   if (starts.some(({ leaderHit }) => leaderHit) || !starts.some(({ isLeaderUnknown }) => isLeaderUnknown))
     return [];

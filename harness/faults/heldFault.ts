@@ -1,7 +1,10 @@
 /**
- * A held fault removes the leader until another node takes over, however long the system's timeouts are. Its entry has the
- * parameter `outlastsLeaderMs`: it starts at the time limit, and ends that long after the change of leader. Its duration is
- * only a limit. harness/run/leader/failoverHold.ts executes it.
+ * A held fault keeps a node away until the others serve, however long the system's timeouts are. Its entry starts at the time
+ * limit, and its duration is only a limit.
+ *
+ * - With the parameter `eachNode`, every node has a turn. harness/run/absences executes it.
+ * - With `outlastsLeaderMs`, only the leader is removed, and returns that long after it was replaced. That is for systems whose
+ *   nodes have roles, and for revisions before 3. harness/run/leader/failoverHold.ts executes it.
  */
 import type { RunConfig } from '../contract/config.ts';
 import { holdLimitSeconds } from '../contract/failover.ts';
@@ -21,8 +24,30 @@ const removals: readonly DeclaredFault[] = [
   { fault: 'disk', params: { target: 'leader', damage: 'cut' } },
 ];
 
-export function isHeld({ params }: Pick<ScheduleEntry, 'params'>): boolean {
+/** In milliseconds. */
+export const absenceLimits = {
+  /** How long a node stays away at most. */
+  usualMs: 30_000,
+  /** The same where the others are not expected to serve. It outlasts an ordinary timeout. */
+  shortMs: 3000,
+  /** How long it gets at most to find its place again. */
+  returnMs: 10_000,
+  /** Longer than a whole turn can be. The turn ends the wait. */
+  waitingMs: ({ durationMs }: ScheduleEntry): number => 2 * durationMs + 60_000,
+} as const;
+
+type Parameterised = Pick<ScheduleEntry, 'params'>;
+
+export function isHeld(entry: Parameterised): boolean {
+  return holdsLeader(entry) || isOfAbsences(entry);
+}
+
+export function holdsLeader({ params }: Parameterised): boolean {
   return typeof params['outlastsLeaderMs'] === 'number';
+}
+
+export function isOfAbsences({ params }: Parameterised): boolean {
+  return params['eachNode'] === true;
 }
 
 /**
@@ -68,4 +93,21 @@ export function heldEntries(
     params: { ...params, ...(tornWrites && 'damage' in params && { damage: 'tear' }), outlastsLeaderMs },
     seed: 'held',
   }));
+}
+
+/**
+ * The entries that take each node away with these faults: the best way, and after a partition also a crash. Only a run that
+ * finds a slow takeover plays the second.
+ */
+export function absenceEntries(
+  faults: readonly string[],
+  limitMs: number,
+  config: RunConfig,
+): readonly ScheduleEntry[] {
+  const possible = removals.filter(({ fault }) => faults.includes(fault));
+  const ways = possible.slice(0, possible[0]?.fault === 'partition' ? 2 : 1);
+  return heldEntries(ways, config).map((entry) => {
+    const { shape: _, target: __, outlastsLeaderMs: ___, ...params } = entry.params;
+    return { ...entry, durationMs: limitMs, params: { ...params, eachNode: true } };
+  });
 }

@@ -6,6 +6,7 @@ import { joined, message, type Phrase } from '../contract/messages/index.ts';
 import { updateRouteOf } from './builtInApis.ts';
 import type { Gap } from './adapterTemplate.ts';
 import type { Draft } from './draft.ts';
+import { takeoverFields } from './takeoverFields.ts';
 import type { Mapped, Searched } from '../contract/initTrial.ts';
 
 export interface Conclusion {
@@ -42,11 +43,13 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
   const { slowestMs, losesData, forgetsSetup = false, writers, missed = [], unserved = {} } = findings;
   const timeoutMs = Math.ceil((3 * slowestMs) / 1000) * 1000;
   const claim = settings.model === undefined ? claimOf(manifest, findings) : {};
+  const measured = takeoverFields({ ...manifest, ...claim }, findings);
   // Only a declared leader is the same node in every run. A follower that accepts a write may keep it to itself.
   const isLeaderOnly =
     manifest.model === 'leader-follower' &&
     hasSeveralEntrances(manifest) &&
     writers[0] === 1 &&
+    !measured.isReplaced &&
     (settings.model === undefined || (writers.length === 1 && !findings.refusesClearly));
   const drafted = typeof manifest.api === 'object' ? manifest.api : {};
   const removed = Object.fromEntries(Object.keys(unserved).map((kind) => [kind, null]));
@@ -58,7 +61,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     ...(Object.keys(operations).length > 0 && { operations }),
   };
   const found: Manifest = {
-    ...{ ...manifest, ...claim },
+    ...{ ...manifest, ...claim, ...measured.fields },
     ...((losesData || forgetsSetup) && { durable: false }),
     ...(slowestMs > slowMs && { timeoutMs }),
     // Even an empty mapping says that the program has this model's routes, so a rubric for another model keeps them.
@@ -73,6 +76,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     ...(losesData ? [message('init.not-durable')] : []),
     ...(forgetsSetup ? [message('init.forgets-setup')] : []),
     ...(slowestMs > slowMs ? [message('init.slow', { timeoutMs, ms: Math.round(slowestMs) })] : []),
+    ...measured.notes,
     ...(missed.length > 0 ? [message('init.missed', { nodes: namesOf(missed) })] : []),
   ];
   const apart = whyApart(manifest, findings);

@@ -30,6 +30,7 @@ import { hasAdapter, isUneditedDraft, markedAsDraft } from './earlierAttempt.ts'
 import { grpcServicesIn } from './grpc.ts';
 import { nodeErrorsIn } from './nodeErrors.ts';
 import { copyProgram, Project } from './project.ts';
+import { isTakeoverOpen } from './takeoverFields.ts';
 import { simulationNotes } from './simulation.ts';
 import type { BuiltInApi, Findings, Recognised, Restarted, Searched } from '../contract/initTrial.ts';
 import { askWorker, runInWorker } from '../engine/worker.ts';
@@ -212,6 +213,7 @@ async function findingsOf(
     builtIns: builtInsFor(draft),
     mayDownload: draft.settings.build !== undefined || draft.isResumed === true,
     kills: draft.settings.inMemory === undefined,
+    cuts: isTakeoverOpen(draft),
     only,
   };
   return (await askWorker({ ...settings, faults: 'none' }, { signal }, trial)) as Findings;

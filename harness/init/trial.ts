@@ -22,6 +22,7 @@ import { Prober, type Probe } from './prober.ts';
 import { protocolAt } from './protocol.ts';
 import { supportOf } from './recognition.ts';
 import { followValue, hasTraffic } from './spread.ts';
+import { measureTakeover } from './takeover.ts';
 
 /** How long the route of a built-in API may fail after the start. */
 const joinMs = 3000;
@@ -29,7 +30,7 @@ const joinMs = 3000;
 /** Throws ProgramError if the program does not start. */
 export async function tryProgram(
   settings: RunSettings,
-  { folder, candidates, builtIns, mayDownload, kills, only }: TrialRequest,
+  { folder, candidates, builtIns, mayDownload, kills, cuts, only }: TrialRequest,
   { signal, runOnHost }: Omit<StartContext, 'folder'>,
 ): Promise<Findings> {
   const { target, config, model, profile } = await planTest(settings);
@@ -41,7 +42,7 @@ export async function tryProgram(
   const client = await system.connect();
   try {
     const { cluster } = system;
-    const { entrances } = rosterOf(model, config.options, config.nodes);
+    const { entrances, nodes } = rosterOf(model, config.options, config.nodes);
     const prober = new Prober(cluster, client, entrances, signal);
     const readyMs = target.startupMs ?? 0;
     if (only === 'restart') {
@@ -71,6 +72,13 @@ export async function tryProgram(
     const writes: Probe[] = [];
     for (const node of prober.entrances)
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
+    const isLinked = await hasTraffic(cluster);
+    const unserved = isAdapted ? {} : await search.unserved(mapping);
+    // Without traffic on the links, a cut would separate nothing.
+    const mayCut = cuts && isLinked && nodes.length > 1 && spread.behind.length === 0;
+    const takeover = mayCut
+      ? await measureTakeover({ cluster, prober, nodes, profile: mapping.profile })
+      : undefined;
     return {
       kind: 'mapped',
       api: isAdapted ? { ...(mapping.api.values && { values: mapping.api.values }) } : mapping.api,
@@ -84,8 +92,9 @@ export async function tryProgram(
       ),
       writers: writes.filter(({ outcome }) => outcome.kind === 'ok').map(({ node }) => nodeNumber(node)),
       refusesClearly: writes.every(({ outcome }) => outcome.kind !== 'unclear'),
-      hasTraffic: await hasTraffic(cluster),
-      unserved: isAdapted ? {} : await search.unserved(mapping),
+      hasTraffic: isLinked,
+      unserved,
+      takeover,
       losesData: false,
       ...(kills &&
         (await tryRestart({ cluster, prober, config, readyMs }, mapping.profile, written, spread))),

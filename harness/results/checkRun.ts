@@ -27,7 +27,8 @@ import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import { diskAssumptions } from './evidence/disks.ts';
-import { failoverReport } from './evidence/failover.ts';
+import { withoutHiddenConvergence } from './hiddenReplicas.ts';
+import { failoverReport, takeoverAdvice } from './evidence/failover.ts';
 import { situationReports } from './situations.ts';
 import { tookEffect } from './evidence/faults.ts';
 import { requiringEvidence, type PlanWithEvidence, type RunFacts } from './evidence/index.ts';
@@ -110,13 +111,14 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   } = input;
   const { history, spec, plan: asked } = questionOf(input);
   const required = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
-  const { plan, outcome: found } = checkDoubtingReplies(input, history, required, { ...depth, budget });
+  const { plan, outcome: checked } = checkDoubtingReplies(input, history, required, { ...depth, budget });
+  const events = faultEventsIn(input.history);
+  const found = withoutHiddenConvergence(checked, events, config);
   const outcome = { ...found, checkers: withOptOuts(found.checkers, { history, config, isBrief }) };
   const { valid, levels, deciding, gaveUp = [] } = outcome;
   const checkers = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
   const faults = confirmedReports(input.faults, plan.ledger);
-  const events = faultEventsIn(input.history);
   const failover = failoverReport(input, events);
   const mismatches = input.history.filter(foundAnotherValue).length;
   const situations = situationReports(config, events, plan.ledger);
@@ -127,7 +129,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       valid === false
         ? deciding.flatMap((name) => reasonOf(name, checkers.get(name)))
         : unknownReasons(outcome),
-    gaps: plan.gaps,
+    gaps: outcome.plan.gaps ?? [],
     ...(plan.ledger.service && { served: servedIn(plan.ledger) }),
     ...(input.inCampaign && { ledger: plan.ledger }),
     model: config.model,
@@ -137,7 +139,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     guarantee: {
       claimed: claim.guarantees,
       claimHeld: claimHeld(claim, config.guarantee, { valid, held, violated }),
-      judged: plan.levels,
+      judged: outcome.plan.levels,
       instead: without(gaveUp, claimCheckers(workload, claim, config.guarantee).instead),
       held,
       violated,
@@ -165,6 +167,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...warningsOfFaults(input, history, faults),
       ...linkWarnings(input, events, plan.ledger),
       ...diskAssumptions(events),
+      ...takeoverAdvice(input, events),
     ]),
     repro: reproLine(config, input.model, input.observed),
   });

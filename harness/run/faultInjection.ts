@@ -17,7 +17,7 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { TrapReport } from '../contract/trap.ts';
 import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
 import { exitWarning, losesMemory, problemWarning } from '../faults/faultReports.ts';
-import { isHeld } from '../faults/heldFault.ts';
+import { holdsLeader, isHeld } from '../faults/heldFault.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
 import { openingMsOf } from '../faults/schedule.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
@@ -104,7 +104,7 @@ export class FaultInjection implements DirectedFaults {
           this.nowMs,
         ),
     });
-    this.hold = schedule.some(isHeld) ? this.createHold() : null;
+    this.hold = schedule.some(holdsLeader) ? this.createHold() : null;
     const nemesis = new Nemesis({
       nodes,
       knowledge: this.leaderWatch,
@@ -133,7 +133,7 @@ export class FaultInjection implements DirectedFaults {
   private createHold(): FailoverHold {
     const { schedule, roles, clients, port } = this.options;
     return new FailoverHold({
-      entries: schedule.filter(isHeld),
+      entries: schedule.filter(holdsLeader),
       roles,
       leaders: this.leaderWatch,
       start: (entry, nowMs) => this.follow(this.nemesis.startSoon([entry], nowMs, this.leaderTarget)),

@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import { rosterOf } from '../contract/roster.ts';
+import { readsWithoutMs } from './absences/readsWithout.ts';
 import type { Next } from './director.ts';
 import { edgeCases } from './edgeCases.ts';
 import type { FinishedRun, FollowUp, Step } from './followUp.ts';
@@ -13,7 +14,7 @@ import { catchUp, catchUpMs } from './progress/catchUp.ts';
 import { finalDemand } from './progress/finalDemand.ts';
 import type { ProgressCheck } from './progress/progressCheck.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
-import { replicaReads } from './replicaReads.ts';
+import { cutsEachNode, replicaReads } from './replicaReads.ts';
 import { surveyMs } from './replicaSurvey.ts';
 import { recoveryWriteMs, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { settlingFor } from './sessions.ts';
@@ -40,10 +41,18 @@ export function followUpsMs(options: RunnerOptions, timings: RunTimings, progres
   const behindProxy = isProxied ? settlingFor(model.claim?.(config.options), config.guarantee) : undefined;
   const replicasMs = behindProxy && surveyMs(timings) + finalReadsTimeoutMs + behindProxy.deadlineMs;
   const demandMs = stalls?.atEnd === undefined ? 0 : 2 * progress.limitMs;
+  const withoutMs = isProxied && cutsEachNode(options) ? readsWithoutMs(config.nodes, timings) : 0;
   const progressMs = demandMs + catchUpMs(progress, options);
   const edgeCasesMs = options.asksEdgeCases === true ? finalReadsTimeoutMs : 0;
   // Missed reads, late writes and the view's probe each get the time of the final reads.
-  return 3 * finalReadsTimeoutMs + edgeCasesMs + (replicasMs ?? 0) + recoveryWriteMs(timings) + progressMs;
+  return (
+    3 * finalReadsTimeoutMs +
+    edgeCasesMs +
+    (replicasMs ?? 0) +
+    withoutMs +
+    recoveryWriteMs(timings) +
+    progressMs
+  );
 }
 
 export class FollowUps {

@@ -12,6 +12,7 @@ import { attemptOutcome } from '../client/outcome.ts';
 import { serviceOf, toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
 import { operationsOf, type Op } from '../contract/event.ts';
+import { applies } from '../contract/revisions.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { specOfWorkload } from '../generator/workload.ts';
@@ -46,16 +47,16 @@ const pauseMs = 250;
 
 /** The longest that a survey can take. */
 export function surveyMs({ attemptTimeoutMs }: RunTimings): number {
-  return (attemptsMax + 1) * (2 * attemptTimeoutMs + pauseMs);
+  return (attemptsMax + 1) * 2 * (attemptTimeoutMs + pauseMs);
 }
 
-/** Returns none if a request may have crashed a node, since the replicas then no longer show what the run left. */
-export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly NodeId[]> {
+/** Returns null if a request may have crashed a node, since the replicas then no longer show what the run left. */
+export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly NodeId[] | null> {
   const samples = samplesIn(run);
   const [first] = samples;
   if (first === undefined) return [];
   const answers = yield* askUntilClear(run, samples);
-  if (answers === null) return [];
+  if (answers === null) return null;
   const nodesWith = (finding: Finding): readonly NodeId[] =>
     run.roster.nodes.filter((node) =>
       answers.some((one) => one.node === node && findingOf(run, one) === finding),
@@ -79,7 +80,7 @@ export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly Node
       run,
       [...nodes].map((node) => ({ node, sample: first, request })),
     );
-    if (noRoutes === null) return [];
+    if (noRoutes === null) return null;
     for (const answer of doubtful)
       if (noRoutes.some((noRoute) => showsRoute(answer, noRoute))) serving.add(answer.node);
   }
@@ -123,7 +124,7 @@ function* askUntilClear(
 
 /** Null if a node exited. It is restarted, because the run may still need it for a write. */
 function* ask(
-  { requests, port, timings }: FinishedRun,
+  { requests, port, timings, profile }: FinishedRun,
   questions: readonly Question[],
   isRetry = false,
 ): Generator<Step, readonly Answer[] | null> {
@@ -147,6 +148,10 @@ function* ask(
     onExited,
     isProbing: true,
   };
+  // A node that speaks another protocol may only choke on the request once its connection is closed.
+  const hasTimeout = answers.some(({ outcome }) => outcome.kind === 'timeout');
+  if (hasTimeout && applies('survey-aftermath', profile.revision))
+    yield { ...pauseUntil(port.inMs(pauseMs)), onExited, isProbing: true };
   return hasCrashed ? null : answers;
 }
 

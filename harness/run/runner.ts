@@ -5,7 +5,7 @@
  *   warm-up → faults → heal → recovery → final reads → done
  *   └── the main generator ──┘    └ no new operations; the open ones end ┘
  *
- * The main generator may outlast the time limit (overtime.ts, leader/failoverHold.ts). The phase of the final reads also
+ * The main generator may outlast the time limit (overtime.ts, faultScripts.ts). The phase of the final reads also
  * collects any evidence that is still missing (followUps.ts).
  *
  * A missing report cannot hang it, because attempts, action batches and phases all have deadlines. It is
@@ -28,11 +28,11 @@ import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
 import { faultyPhase } from '../faults/schedule.ts';
-import { isOfSituation } from '../faults/situationEntries.ts';
 import { list } from '../generator/leaves.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
 import { faultPolicyOf } from './faultPolicy.ts';
+import { FaultScripts } from './faultScripts.ts';
 import type { DirectedRun, Director, Next } from './director.ts';
 import { firstWriteOf } from './firstWrite.ts';
 import { FollowUps, followUpsMs } from './followUps.ts';
@@ -48,7 +48,6 @@ import { RouteCheck } from './routeCheck.ts';
 import { RunRefusals } from './runRefusals.ts';
 import { checkedLevels, timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { sessionsFor, settlingFor, sparingFor } from './sessions.ts';
-import { SituationPlayer } from './situations/player.ts';
 import { StatePolls } from './state/statePolls.ts';
 import { StateWatch } from './state/stateWatch.ts';
 import { type TimerName, RuntimePort } from './runtimePort.ts';
@@ -75,7 +74,7 @@ export class Runner implements Run {
   private readonly routeCheck: RouteCheck;
   /** If set, drives the main phase instead of the generator and the schedule. */
   private readonly director: Director | undefined;
-  private readonly situations: SituationPlayer | undefined;
+  private readonly scripts: FaultScripts;
   /** Requests outside the history. */
   private readonly requests: BackgroundRequests;
   private readonly warnings: Phrase[] = [];
@@ -157,7 +156,7 @@ export class Runner implements Run {
     this.recovery = this.createRecovery(fronts, entrances);
     const parts = this.directedParts(fronts, entrances);
     this.director = options.lead?.(parts);
-    this.situations = config.schedule.some(isOfSituation) ? new SituationPlayer(parts, options) : undefined;
+    this.scripts = new FaultScripts(parts, options);
     this.overtime = this.director ? undefined : overtimeOf(options, this.history);
     this.states = this.watchStates(fronts);
     this.statePolls =
@@ -200,7 +199,7 @@ export class Runner implements Run {
     this.history.push(op);
     this.refusals.observe(op);
     this.states?.onOperation(op, this.port.nowNs);
-    this.situations?.observe(op);
+    this.scripts.observe(op);
     if (this.director === undefined) this.faults.observe(op);
     else this.director.handle?.(op);
   }
@@ -372,7 +371,8 @@ export class Runner implements Run {
   private onPhaseEnd(): void {
     const { port } = this;
     if (this.phase === 'faults') {
-      const untilMs = this.faults.holdUntilMs() ?? this.overtime?.untilMs(port.elapsedMs()) ?? null;
+      const heldUntilMs = this.faults.holdUntilMs() ?? this.scripts.holdUntilMs();
+      const untilMs = heldUntilMs ?? this.overtime?.untilMs(port.elapsedMs()) ?? null;
       return untilMs === null ? this.heal() : port.timers.set('phase', port.atMs(untilMs));
     }
     if (this.phase === 'recovery') this.recoveryOverdue = true;
@@ -393,7 +393,7 @@ export class Runner implements Run {
       case 'warm-up':
       case 'faults':
         if (this.faults.isOpening) return;
-        if (this.situations !== undefined) this.port.timers.set('situation', this.situations.advance());
+        this.scripts.advance();
         return this.scheduleNext((this.director ?? this.clients).dispatch(this.port.nowNs), () =>
           this.stall === undefined ? this.heal() : this.finish(),
         );
@@ -418,7 +418,7 @@ export class Runner implements Run {
   private heal(): void {
     this.director?.onEnd?.(this.interrupted);
     if (this.director?.skipsHealing === true) return this.finish();
-    this.situations?.onEnd();
+    this.scripts.onEnd();
     this.phase = 'heal';
     this.port.timers.set('phase', null);
     this.port.timers.set('generator', null);

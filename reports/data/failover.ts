@@ -6,24 +6,45 @@ import {
 } from '../../harness/contract/failover.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import type { Validity } from '../../harness/contract/verdict.ts';
+import { duration } from './format.ts';
 
-const failoverWords: Readonly<Record<Language, Record<UntestedReason | 'changes' | 'untested', string>>> = {
+interface FailoverWords extends Record<Exclude<UntestedReason, 'kept'>, string> {
+  readonly changes: string;
+  readonly unseen: string;
+  readonly untested: string;
+  readonly kept: (seconds: number) => string;
+  readonly served: (time: string) => string;
+}
+
+const failoverWords: Readonly<Record<Language, FailoverWords>> = {
   en: {
     changes: 'leader changes',
+    unseen: 'not visible',
     untested: 'failover was not tested',
-    kept: `no node took over in ${holdLimitSeconds} s without the leader`,
+    served: (time) => `each node was taken away, and the others accepted a write within ${time}`,
+    kept: (seconds) => `no node took over in ${seconds} s without the leader`,
+    'one-writer':
+      'clients write only at the first node. If another can take over, remove "writes" from "api"',
     'too-short': 'no fault lasted until one',
-    'fixed-leader': 'no other node can take over',
+    'fixed-leader': 'none is claimed',
+    unstated:
+      'the manifest does not say whether another node takes over. A run that leaves the faults and their timing to Ordeal finds out',
     'own-timing': 'the given schedule or time limit brought none',
     'no-leader': 'no leader was identified',
     'no-fault': 'no fault could be held on the leader',
   },
   es: {
     changes: 'cambios de líder',
+    unseen: 'no visibles',
     untested: 'no se probó el relevo del líder',
-    kept: `ningún nodo lo sustituyó en ${holdLimitSeconds} s de ausencia`,
+    served: (time) => `se apartó cada nodo, y los demás aceptaron una escritura en ${time} como mucho`,
+    kept: (seconds) => `ningún nodo lo sustituyó en ${seconds} s de ausencia`,
+    'one-writer':
+      'los clientes solo escriben en el primer nodo. Si otro puede sustituirlo, quita "writes" de "api"',
     'too-short': 'ningún fallo duró lo suficiente',
-    'fixed-leader': 'ningún otro nodo puede sustituirlo',
+    'fixed-leader': 'el sistema no declara ninguno',
+    unstated:
+      'el manifiesto no dice si otro nodo lo sustituye. Lo averigua una ejecución que deje a Ordeal elegir los fallos y su duración',
     'own-timing': 'no se dio con el calendario o la duración indicados',
     'no-leader': 'no se identificó ningún líder',
     'no-fault': 'ningún fallo podía mantenerlo apartado',
@@ -44,10 +65,19 @@ interface FailoverFact {
 export function failoverFacts({ failover, valid }: Judged, language: Language): readonly FailoverFact[] {
   if (failover === undefined) return [];
   const words = failoverWords[language];
-  const { leaderChanges, untested } = failover;
+  const {
+    leaderChanges,
+    untested,
+    isLeaderUnknown,
+    servedWithinMs,
+    awaySeconds = holdLimitSeconds,
+  } = failover;
   if (untested !== undefined && valid !== true) return [];
-  const note = untested === undefined ? '' : `; ${words.untested}: ${words[untested]}`;
-  return [{ name: words.changes, value: `${leaderChanges}${note}` }];
+  const parts = [isLeaderUnknown ? words.unseen : `${leaderChanges}`];
+  if (servedWithinMs !== undefined) parts.push(words.served(duration(servedWithinMs * 1e6, language)));
+  if (untested !== undefined)
+    parts.push(`${words.untested}: ${untested === 'kept' ? words.kept(awaySeconds) : words[untested]}`);
+  return [{ name: words.changes, value: parts.join('; ') }];
 }
 
 export function failoverLines(judged: Judged, language: Language): readonly string[] {

@@ -28,6 +28,7 @@ const english = {
 
 const spanishEvents = new Map(
   Object.entries({
+    absence: 'fin de la ausencia de un nodo',
     'disk-damaged': 'disco dañado',
     'disk-intact': 'disco intacto',
     'disk-writes': 'escrituras en disco',
@@ -39,6 +40,7 @@ const spanishEvents = new Map(
     'no-situation': 'la situación no se dio',
     'node-ready': 'nodo listo',
     'node-not-ready': 'el nodo no está listo',
+    'reads-without': 'lecturas sin un nodo',
     'recovery-waived': 'no se exige la recuperación',
     responded: 'respuesta',
     'round-backlog': 'escrituras acumuladas',

@@ -335,7 +335,8 @@ function suggestedCauses(violation: Case): readonly Suspicion[] {
     case 'stale':
       return loss === undefined ? [] : matches(staleRules, { ...violation, witness, loss });
     case 'diverged':
-      return matches(divergenceRules, { ...violation, witness });
+      // The rules are about the nodes that were read, which a proxy hides.
+      return witness.away === undefined ? matches(divergenceRules, { ...violation, witness }) : [];
     case 'sum':
       return matches(sumRules, { ...violation, witness });
     case 'garbage':

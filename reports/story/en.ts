@@ -53,11 +53,13 @@ function someOf(values: readonly Json[]): string {
   return listed(shown.length < values.length ? [...shown, `${values.length - 3} more`] : shown);
 }
 
-function divergence({ read, other, missing, extra, difference }: Divergence): string {
+function divergence({ read, other, missing, extra, difference, away }: Divergence): string {
   const values = difference?.parts ?? [read.value, other.value];
   const [own, others] = values.map((value) => (value === undefined ? 'nothing' : valueInWords(value)));
   const place =
     difference === undefined ? '' : ` at ${visible(difference.path, 80)}, where the values first differ`;
+  if (away !== undefined)
+    return `In the final reads, ${nodeOf(read)} returned ${others}${place}, but ${own} while ${visible(away, 80)} was cut off. The copy that it falls back to differs`;
   if (read.node === other.node)
     return missing.length > 0 && isLongList(other.value)
       ? `In the final reads, ${nodeOf(read)} kept alternating between lists with and without ${someOf(missing)}`

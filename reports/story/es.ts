@@ -76,13 +76,15 @@ function someOf(values: readonly Json[]): string {
   return listed(shown.length < values.length ? [...shown, `${values.length - 3} más`] : shown);
 }
 
-function divergence({ read, other, missing, extra, difference }: Divergence): string {
+function divergence({ read, other, missing, extra, difference, away }: Divergence): string {
   const values = difference?.parts ?? [read.value, other.value];
   const [own, others] = values.map((value) => (value === undefined ? '(nada)' : valueInWords(value)));
   const place =
     difference === undefined
       ? ''
       : ` en ${visible(difference.path, 80)}, la primera posición en que difieren los valores`;
+  if (away !== undefined)
+    return `En las lecturas finales, ${nodeOf(read)} devolvió ${others}${place}, pero ${own} mientras ${visible(away, 80)} estaba aislado. La copia a la que recurre es distinta`;
   if (read.node === other.node)
     return missing.length > 0 && isLongList(other.value)
       ? `En las lecturas finales, ${nodeOf(read)} siguió alternando entre listas con y sin ${someOf(missing)}`

@@ -43,7 +43,11 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
   // Its checker says which promise it is.
   if (anomaly.kind === brokenPromiseKind) return genericWitness(proof);
   const [one, other] = offending.filter(isRead).map(observationOf);
-  if (anomaly.kind === 'diverged' && one && other) return divergenceOf(one, other, proof.ofKey, bands);
+  if (anomaly.kind === 'diverged' && one && other) {
+    const { away } = anomaly;
+    if (away === undefined) return divergenceOf(one, other, proof.ofKey, bands);
+    return { ...divergenceFrom(other, one, proof.ofKey), away };
+  }
   const expected = expectations[anomaly.kind];
   const [request] = offending;
   if (expected !== undefined && request) {
@@ -126,6 +130,17 @@ function processOf({ operation }: Observation): unknown {
   return operation.operation.invocation.process;
 }
 
+function divergenceFrom(read: Observation, other: Observation, ofKey: readonly TimedOperation[]): Divergence {
+  // A set to which nothing was added may read as null.
+  const isEmptySet = read.value === null && writesOf(other.value, ofKey).length === 0;
+  const missing = missingFrom(isEmptySet ? [] : read.value, other.value);
+  // The value of a counter is a sum, which no single operation wrote.
+  const write = onlyWriteOf(missing[0] ?? other.value, missing.length > 0 ? ofKey : ofKey.filter(writtenBy));
+  const extra = missingFrom(other.value, read.value);
+  const difference = missing.length > 0 ? undefined : firstDifference(read.value, other.value);
+  return { kind: 'diverged', read, other, missing, extra, difference, write };
+}
+
 /**
  * Decides which node is behind: the node whose value was overwritten in real time, else the node that lacks a value,
  * else the node that a fault cut off from a write, else the node whose write started first.
@@ -136,19 +151,6 @@ function divergenceOf(
   ofKey: readonly TimedOperation[],
   bands: readonly Band[],
 ): Divergence {
-  const directed = (read: Observation, other: Observation): Divergence => {
-    // A set to which nothing was added may read as null.
-    const isEmptySet = read.value === null && writesOf(other.value, ofKey).length === 0;
-    const missing = missingFrom(isEmptySet ? [] : read.value, other.value);
-    // The value of a counter is a sum, which no single operation wrote.
-    const write = onlyWriteOf(
-      missing[0] ?? other.value,
-      missing.length > 0 ? ofKey : ofKey.filter(writtenBy),
-    );
-    const extra = missingFrom(other.value, read.value);
-    const difference = missing.length > 0 ? undefined : firstDifference(read.value, other.value);
-    return { kind: 'diverged', read, other, missing, extra, difference, write };
-  };
   const evidenceOf = (
     { read, missing, write }: Divergence,
     { write: own }: Divergence,
@@ -158,7 +160,7 @@ function divergenceOf(
     Number(write !== undefined && faultNearWrite(write, read, bands) !== undefined),
     write?.operation.index ?? -1,
   ];
-  const [forward, backward] = [directed(one, two), directed(two, one)];
+  const [forward, backward] = [divergenceFrom(one, two, ofKey), divergenceFrom(two, one, ofKey)];
   const [forwardEvidence, backwardEvidence] = [evidenceOf(forward, backward), evidenceOf(backward, forward)];
   const difference =
     forwardEvidence.map((each, at) => each - (backwardEvidence[at] ?? 0)).find((each) => each !== 0) ?? 0;

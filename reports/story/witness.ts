@@ -58,6 +58,8 @@ export interface Divergence {
   readonly difference: Difference | undefined;
   /** The write that `other` reflects and `read` does not, if it can be identified. */
   readonly write: Observation | undefined;
+  /** Set if both reads went through a proxy, and this node was cut off during `read`. */
+  readonly away?: string;
 }
 
 /** A read of a value that no operation wrote successfully. */

@@ -149,7 +149,7 @@ export const bytes: SimProfile = {
 /** The faults of the other timed profiles end within seconds, before a system with long timeouts has reacted. */
 export const failover: SimProfile = {
   name: 'failover',
-  meaning: 'a few faults, and then the leader is removed until another node takes over',
+  meaning: 'a few faults, and then each node is taken away until the others serve',
   holdsFault: true,
   generate: (prng) => ({
     nodes: 3,

@@ -110,6 +110,14 @@ export class Tally {
     return this.failures.length;
   }
 
+  /** Once each node has been taken away in some seed, it no longer matters that the others did not know the leader. */
+  private sortedCaveats(): readonly Phrase[] {
+    const { servedWithinMs, awaySeconds } = this.failover ?? {};
+    const sorted = [...this.caveats.keys()].sort().map((text) => this.caveats.get(text)!);
+    if ((servedWithinMs ?? awaySeconds) === undefined) return sorted;
+    return sorted.filter((caveat) => typeof caveat === 'string' || caveat.code !== 'leader-unknown');
+  }
+
   summary(): Summary {
     const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
     const { totals, firstUnknown: first } = this;
@@ -128,11 +136,7 @@ export class Tally {
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
       notInjected: notInjectedIn(totals.evidence),
       ...(this.failover && { failover: this.failover }),
-      caveats: [
-        ...[...this.caveats.keys()].sort().map((caveat) => this.caveats.get(caveat)!),
-        ...this.gaveUp.caveats,
-        ...vacuousCaveats(this.firstVacuous),
-      ],
+      caveats: [...this.sortedCaveats(), ...this.gaveUp.caveats, ...vacuousCaveats(this.firstVacuous)],
       ...(this.checked && { checked: this.checked }),
       ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),
       ...(neverRan.length > 0 && { neverRan }),

@@ -1,6 +1,7 @@
 /** A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
+import { takeoverAdvice } from '../../results/evidence/failover.ts';
 import { singleNodeWarnings } from '../../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
 import {
@@ -176,6 +177,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   const caveats = [
     ...events.flatMap(hiddenReplicaWarnings),
     ...unknownLeaderWarnings(events, aim),
+    ...takeoverAdvice({ config: plan.config, observed: simulated.observed }, events),
     ...phrasesOf(results, results.warnings).filter(isAboutResponses),
     ...gaveUpWarnings(results),
     ...singleNodeWarnings(results.checkers['convergence']),

@@ -289,6 +289,7 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
       ...settings,
       ...shortenedBy(simProfile, settings),
       seed,
+      revision: campaign.revision,
       set: [...randomOptions(campaign, prng.fork('options')), ...(settings.set ?? [])],
       mix: {
         faults,

@@ -9,6 +9,11 @@
  *
  *   {"process": "nemesis", "f": "replicas", "value": {"compared": ["n2", "n3"], "hidden": ["n1"]}}
  *
+ * Or the proxy is read while a node is cut off, after the replicas have had their time to converge. Two events enclose those reads:
+ *
+ *   {"process": "nemesis", "f": "reads-without", "value": {"nodes": ["n2"]}}
+ *   {"process": "nemesis", "f": "reads-without", "value": {"nodes": []}}
+ *
  * The only node of a cluster is judged like a single proxy, since it too may hide several copies, such as one for each
  * of its worker processes. Reads at one node do not show that there is no other, so this takes an event as well:
  *
@@ -16,7 +21,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type JsonObject } from '../../base/json.ts';
-import { replicasEvent, type NemesisEvent } from '../../contract/event.ts';
+import { awayEvent, replicasEvent, type NemesisEvent } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { Roster } from '../../contract/roster.ts';
@@ -29,6 +34,20 @@ export interface Alternating {
   readonly kind: 'alternating';
   readonly reads: readonly [number, number];
   readonly changes: number;
+}
+
+/** A read with all nodes, and one that differs while `away` is cut off. */
+export interface Fallback {
+  readonly kind: 'fallback';
+  readonly reads: readonly [number, number];
+  readonly away: string;
+}
+
+/** The events between which nodes were cut off from the proxy. */
+export interface AwaySpan {
+  readonly from: number;
+  readonly to: number;
+  readonly away: string;
 }
 
 type Outcome =
@@ -59,6 +78,47 @@ export function proxiesEvent(nodes: readonly NodeId[], leaderless: boolean): Nem
 
 export function replicasEventOf(compared: readonly NodeId[], hidden: readonly NodeId[]): NemesisEvent {
   return { f: replicasEvent, value: { compared, hidden } };
+}
+
+export function awayEventOf(nodes: readonly NodeId[]): NemesisEvent {
+  return { f: awayEvent, value: { nodes } };
+}
+
+/** O(events since the last fault). */
+export function awaySpansIn(history: History): readonly AwaySpan[] {
+  const spans: AwaySpan[] = [];
+  let open: Omit<AwaySpan, 'to'> | undefined;
+  for (let index = history.lastNemesisEvent + 1; index < history.length; index++) {
+    if (history.events.process[index] !== nemesisProcess) continue;
+    const { f, value } = history.op(index);
+    if (f !== awayEvent) continue;
+    if (open !== undefined) spans.push({ ...open, to: index });
+    const { nodes } = fieldsOf(value);
+    open = Array.isArray(nodes) && nodes.length > 0 ? { from: index, away: nodes.join(', ') } : undefined;
+  }
+  return spans;
+}
+
+/**
+ * Finds a response that differs only while a node is away. `reads` are the final reads of one key, in invocation order. An
+ * update with an unknown outcome could explain the change, but not the change back.
+ */
+export function compareFallback(
+  { operations: { start, end } }: History,
+  names: ResponseNames,
+  reads: readonly number[],
+  spans: readonly AwaySpan[],
+): Fallback | undefined {
+  for (const { from, to, away } of spans) {
+    const before = reads.findLast((row) => end[row]! < from);
+    const after = reads.find((row) => start[row]! > to);
+    if (before === undefined || after === undefined || names.of(before) !== names.of(after)) continue;
+    const differing = reads.find(
+      (row) => start[row]! > from && end[row]! < to && names.of(row) !== names.of(before),
+    );
+    if (differing !== undefined) return { kind: 'fallback', reads: [before, differing], away };
+  }
+  return undefined;
 }
 
 /** The ids of the nodes behind a proxy that were read directly. O(events since the last fault). */

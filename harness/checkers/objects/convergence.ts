@@ -24,11 +24,14 @@ import { budgetUsedUp } from '../conclude.ts';
 import { ResponseNames } from './responseNames.ts';
 import { describeDifference } from './responses.ts';
 import {
+  awaySpansIn,
   compareBehindProxy,
+  compareFallback,
   comparedReplicas,
   hasSingleNode,
   hasSingleProxy,
   type Alternating,
+  type Fallback,
 } from './behindProxy.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
@@ -79,6 +82,7 @@ function check(
   const isProxied = hasSingleProxy(history);
   const isAlone = hasSingleNode(history);
   const replicas = comparedReplicas(history);
+  const spans = awaySpansIn(history);
   // A proxy's responses change whenever it reaches another replica.
   const isChanging = quietMs > 0 && !isProxied && unchangedNs(history, names, spec) < quietMs * 1e6;
   const stats = { compared: 0, agreed: 0, undecided: 0 };
@@ -96,12 +100,11 @@ function check(
       if (!budget.spend(reads.length)) return budgetUsedUp;
       stats.compared++;
       const thresholds = { openUpdates, rounds: isChanging ? Infinity : rounds };
-      const outcome = isMarked
-        ? compareMarked(names, reads, openUpdates)
-        : nodes < 2
-          ? compareBehindProxy(history, names, reads, openUpdates)
-          : (compareApart(history, names, reads, thresholds, { replicas, isProxied }) ??
-            compare(history, names, reads, thresholds));
+      let outcome: Outcome | undefined = compareFallback(history, names, reads, spans);
+      if (isMarked) outcome ??= compareMarked(names, reads, openUpdates);
+      if (nodes < 2) outcome ??= compareBehindProxy(history, names, reads, openUpdates);
+      outcome ??= compareApart(history, names, reads, thresholds, { replicas, isProxied });
+      outcome ??= compare(history, names, reads, thresholds);
       if (outcome.kind === 'agreed') stats.agreed++;
       else if (outcome.kind === 'undecided') {
         stats.undecided++;
@@ -144,7 +147,8 @@ type Outcome =
   | { readonly kind: 'undecided'; readonly reason: Phrase }
   /** The last reads of two nodes that still disagree after `rounds` unchanged rounds. */
   | { readonly kind: 'diverged'; readonly reads: readonly [number, number]; readonly rounds: number }
-  | Alternating;
+  | Alternating
+  | Fallback;
 
 interface Thresholds {
   readonly openUpdates: number;
@@ -256,12 +260,14 @@ function unknownReason(
 function report(
   history: History,
   findings: Findings,
-  outcome: Extract<Outcome, { readonly kind: 'diverged' | 'alternating' }>,
+  outcome: Extract<Outcome, { readonly kind: 'diverged' | 'alternating' | 'fallback' }>,
 ): void {
   const { reads } = outcome;
-  findings.add('diverged', reads, (one, other) => {
+  const explain = (one: string, other: string): string => {
     const [first = null, second = null] = reads.map((row) => history.operation(row).completion?.value);
     const [a, b] = describeDifference(first, second).map(inEnglish);
+    if (outcome.kind === 'fallback')
+      return `after the last update, ${one} returned ${a}, but ${other} returned ${b} while ${outcome.away} was cut off`;
     const proof =
       outcome.kind === 'alternating'
         ? `the response changed ${outcome.changes} times after the replicas should have converged`
@@ -269,5 +275,6 @@ function report(
           ? 'both are final reads, which must agree'
           : `no node changed its value in ${outcome.rounds} repeated reads`;
     return `after the last update, ${one} returned ${a} but ${other} returned ${b}, and ${proof}`;
-  });
+  };
+  findings.add('diverged', reads, explain, outcome.kind === 'fallback' ? { away: outcome.away } : {});
 }

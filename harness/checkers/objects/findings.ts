@@ -48,7 +48,7 @@ export class Findings {
     kind: AnomalyKind,
     rows: Rows,
     explain: (...operations: Descriptions<Rows>) => string,
-    proof?: Pick<Anomaly, 'transactions' | 'dependencies' | 'minimal'>,
+    proof?: Pick<Anomaly, 'transactions' | 'dependencies' | 'minimal' | 'away'>,
   ): void {
     const isExplained = this.explains(kind);
     this.counts.set(kind, this.count(kind) + 1);

@@ -2,11 +2,13 @@
  * Renders the live view of a run as lines of text. Pure, so it can be tested without a terminal. Text from nodes is
  * sanitised first, because it may contain terminal escapes.
  */
-import { milliseconds } from '../../../reports/data/format.ts';
+import { duration, milliseconds } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
+import type { Absence } from '../../contract/absence.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Language } from '../../contract/language.ts';
 import type { RunView } from '../../contract/runView.ts';
+import { isOfAbsences } from '../../faults/heldFault.ts';
 import { summaryWords } from '../summaryWords.ts';
 import { clipped, widthOf } from '../wrap.ts';
 import { jepsenWords } from './words.ts';
@@ -19,7 +21,8 @@ export interface Rates {
 }
 
 export interface LiveState {
-  readonly config: Pick<RunConfig, 'model' | 'workload' | 'nodes' | 'seed' | 'timeLimitSeconds'>;
+  readonly config: Pick<RunConfig, 'model' | 'workload' | 'nodes' | 'seed' | 'timeLimitSeconds'> &
+    Partial<Pick<RunConfig, 'schedule'>>;
   readonly view: RunView;
   readonly rates: Rates;
   readonly language: Language;
@@ -87,6 +90,13 @@ export function leaderText({ leader, term }: Pick<RunView, 'leader' | 'term'>, l
   return `${words.leader} ${visible(leader, 40)}${term === null ? '' : ` (${words.term} ${term})`}`;
 }
 
+/** What the other nodes did while one was away. */
+export function absenceText({ node, awayMs, servedMs }: Absence, language: Language): string {
+  const { served, unserved } = jepsenWords[language];
+  const time = duration((servedMs ?? awayMs) * 1e6, language);
+  return (servedMs === null ? unserved : served)(visible(node, 40), time);
+}
+
 /** `[  12.3 s] `, the time since the start of the run. */
 export function stamp(elapsedMs: number): string {
   return `[${(elapsedMs / 1000).toFixed(1).padStart(6)} s] `;
@@ -107,7 +117,9 @@ function progressLine({ config, view, language }: LiveState, columns: number): L
   const limitMs = config.timeLimitSeconds * 1000;
   const size = Math.max(8, Math.min(40, columns - 34));
   const done = Math.round(size * Math.min(1, view.elapsedMs / Math.max(1, limitMs)));
-  const left = view.remainingMs > 0 ? words.left(seconds(view.remainingMs)) : words.limitReached;
+  const hasAbsences = view.phase === 'faults' && config.schedule?.some(isOfAbsences) === true;
+  const after = hasAbsences ? words.takingEachNode : words.limitReached;
+  const left = view.remainingMs > 0 ? words.left(seconds(view.remainingMs)) : after;
   return [
     { text: '━'.repeat(done), style: 'green' },
     { text: '─'.repeat(size - done), style: 'dim' },

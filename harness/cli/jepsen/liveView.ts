@@ -25,6 +25,7 @@ import { rolesOf, withOwnNames } from '../../../reports/story/names.ts';
 import { fieldsOf } from '../../base/json.ts';
 import { canRepaint, columnsOf, fitted } from '../terminal.ts';
 import {
+  absenceText,
   leaderText,
   progressText,
   renderLive,
@@ -132,7 +133,9 @@ export class LiveView {
     if (op.process !== 'nemesis') return;
     if (op.f === situationEvents.tried) this.turn = [op];
     else if (this.turn.length > 0) this.turn.push(op);
+    const event = decodeFaultEvent(op);
     if (op.f === situationEvents.ended) this.endTurn(op.timeNs / 1e6);
+    else if (event.kind === 'absence') this.event(op.timeNs / 1e6, absenceText(event, this.language));
     else if (this.isShown(op))
       this.event(op.timeNs / 1e6, describeNemesisEvent(localized(op, this.language), this.language));
   }

@@ -7,7 +7,7 @@ import { nsPerMs, type NemesisEvent } from '../../contract/event.ts';
 import type { HoldOutcome } from '../../contract/faultEvent.ts';
 import type { Roles } from '../../contract/roster.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
-import { isHeld } from '../../faults/heldFault.ts';
+import { holdsLeader } from '../../faults/heldFault.ts';
 import { waitUntil, type Waits } from '../waits.ts';
 import type { LeaderWatch } from './leaderWatch.ts';
 
@@ -27,7 +27,7 @@ const returnMaxMs = 10_000;
 
 /** How far the held fault of a schedule may prolong its run. */
 export function holdMaxMs(schedule: readonly ScheduleEntry[]): number {
-  return Math.max(0, ...schedule.filter(isHeld).map(({ durationMs }) => durationMs + returnMaxMs));
+  return Math.max(0, ...schedule.filter(holdsLeader).map(({ durationMs }) => durationMs + returnMaxMs));
 }
 
 /** All times are whole milliseconds since the start of the run. */

@@ -34,23 +34,27 @@ export function* writeWithout(run: FinishedRun, absent: NodeId): Waits<boolean> 
   const { port, requests, profile, roster, progress } = run;
   const { watch, paceMs } = progress;
   const others = roster.nodes.filter((node) => node !== absent);
-  const linksWith = (rule: LinkRule): ClusterAction[] =>
-    others.flatMap((other) => [
-      { kind: 'link', from: other, to: absent, rule },
-      { kind: 'link', from: absent, to: other, rule },
-    ]);
   const nextAction = () => ({ kind: 'write', key: missedKey, value }) as const;
   const probes = new Probes({ requests, profile, nextAction, name: 'missed write' });
   const timeoutMs = Math.ceil(pacesPerWrite * paceMs);
 
-  port.perform(linksWith(cut));
+  port.perform(linksOf(absent, others, cut));
   yield* watch.until(() => false, pacesPerPause * paceMs);
   for (const node of others) probes.send(node, timeoutMs, port.nowNs);
   yield* watch.until(() => probes.servedBy !== undefined || probes.errors.size === others.length, timeoutMs);
   yield* watch.until(() => false, pacesPerPause * paceMs);
-  port.perform(linksWith(openLink));
+  port.perform(linksOf(absent, others, openLink));
   if (probes.servedBy !== undefined) return true;
   const seconds = Math.ceil(timeoutMs / 1000);
   progress.caveats.push(message('catch-up-no-missed-write', { node: absent, seconds }));
   return false;
+}
+
+/** The actions that give this rule to the links between a node and the others of a group, in both directions. */
+export function linksOf(node: NodeId, group: readonly NodeId[], rule: LinkRule): ClusterAction[] {
+  const others = group.filter((other) => other !== node);
+  return others.flatMap((other) => [
+    { kind: 'link', from: other, to: node, rule },
+    { kind: 'link', from: node, to: other, rule },
+  ]);
 }

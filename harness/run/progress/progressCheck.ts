@@ -1,6 +1,6 @@
 /**
  * Decides whether a connected group has stalled. No finite wait proves that, so the limit is a generous multiple of the
- * system's own pace. It is used only in virtual time, where a busy machine cannot use the limit up.
+ * system's own pace. A busy machine could use it up, so real runs demand only a takeover, within a minute (run/absences).
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Action } from '../../contract/action.ts';
@@ -193,9 +193,18 @@ export class ProgressCheck {
    * Like `awaitService`, but sets `stall` if no node accepts. Progress must be demanded of the group. If a member may lack many
    * `entries`, each adds a pace to the limit: a leader may need one heartbeat to search back past it, and another to send it.
    */
-  *demand(group: readonly NodeId[], entries = 0): Waits<NodeId | undefined> {
+  demand(group: readonly NodeId[], entries = 0): Waits<NodeId | undefined> {
+    return this.demandAfter(group, 0, this.limitMs + entries * this.paceMs);
+  }
+
+  /** The same for a group that has accepted no client's write for `waitedMs`, and gets `furtherMs` more. */
+  *demandAfter(
+    group: readonly NodeId[],
+    waitedMs: number,
+    furtherMs = this.limitMs,
+  ): Waits<NodeId | undefined> {
     const { watch } = this;
-    const limitMs = this.hurried(this.limitMs + entries * this.paceMs);
+    const limitMs = this.hurried(furtherMs);
     const probes = this.newProbes();
     const repeated = new RepeatedMessages();
     watch.isWatching = true;
@@ -204,7 +213,7 @@ export class ProgressCheck {
     yield* this.probe(probes, group, limitMs - usualPaces * this.paceMs);
     watch.repeated = undefined;
     if (probes.servedBy !== undefined) return probes.servedBy;
-    const seconds = Math.round(limitMs / 1000);
+    const seconds = Math.round((waitedMs + limitMs) / 1000);
     const although = group.length === 1 ? message('needs-no-peer') : message('were-connected');
     const finding = message('stall', { group: listOf(group, 'and'), seconds, although });
     const lines = [finding, ...this.stateLines(group, probes.errors), ...messageLines(repeated)];

@@ -21,13 +21,10 @@ import { FaultSteps } from '../faultSteps.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
 import { endingAt, waitUntil, type Waits } from '../waits.ts';
 import { situations } from './index.ts';
-import { Reactions } from './reactions.ts';
+import { programPaceMinMs, Reactions } from './reactions.ts';
 import { delay } from './means.ts';
 import { Stage } from './stage.ts';
 import { TurnRecord } from './turnRecord.ts';
-
-/** Any program may have a leader that it does not show, or timeouts of about a second. */
-const programPaceMinMs = 1000;
 
 export class SituationPlayer {
   private readonly run: DirectedRun;

@@ -25,6 +25,9 @@ interface WriteCount {
   count: number;
 }
 
+/** Any program may have a leader that it does not show, or timeouts of about a second. */
+export const programPaceMinMs = 1000;
+
 /** The limits of the waits, as multiples of the pace. */
 const paces = { reaction: 5, unlikelyReaction: 1, furtherWrites: 0.5 } as const;
 /** Enough for each key in use to be written and read. */
@@ -85,6 +88,12 @@ export class Reactions {
   *exchange(): Waits {
     const { intervalMs = 0 } = this.options.run.settling ?? {};
     yield* this.elapse(Math.min(intervalMs / this.paceMs, paces.reaction));
+  }
+
+  /** Waits until a group has accepted one new write. Returns false if it accepted none within the limit. */
+  firstWrite(group: readonly NodeId[], limit: number): Waits<boolean> {
+    const writes = this.countWrites(group);
+    return this.until(() => writes.count > 0, limit);
   }
 
   /** Waits until a group has accepted some new writes. Returns false if it accepted none within the limit. */

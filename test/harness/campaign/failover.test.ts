@@ -62,7 +62,8 @@ describe('failover', function () {
       seeds: 2,
       jobs: 1,
     });
-    assert.deepEqual([valid, seeds, failover], [true, 3, { leaderChanges: 1 }]);
+    assert.deepEqual([valid, seeds, failover?.untested], [true, 3, undefined]);
+    assert.ok(failover!.leaderChanges > 0 && failover!.servedWithinMs! > 12_000, JSON.stringify(failover));
     assert.match(caveats.join(), /seed \d was added/);
   });
 
@@ -119,12 +120,13 @@ describe('failover', function () {
   });
 
   const realRuns: readonly (readonly [RunSettings, string | undefined, readonly string[]])[] = [
-    [{}, 'required', ['partition']],
+    [{}, 'required', ['partition', 'kill']],
     [{ faults: 'pause,kill' }, 'required', ['kill']],
     [{ faults: 'clock' }, 'no-fault', []],
     [{ timeLimit: 30 }, 'own-timing', []],
     [{ nodes: 1 }, 'fixed-leader', []],
-    [{ model: 'quorum' }, undefined, []],
+    [{ model: 'quorum' }, undefined, ['partition', 'kill']],
+    [{ model: 'quorum', faults: 'partition' }, undefined, []],
   ];
   for (const [settings, demand, held] of realRuns)
     it(`is planned for a real run with ${JSON.stringify(settings)}`, () => {

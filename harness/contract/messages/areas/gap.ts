@@ -155,6 +155,18 @@ export const gapMessages = {
     es: ({ seconds }) =>
       `no se probó el relevo del líder: no se vio que otro nodo lo sustituyera antes de que terminaran los fallos. Ejecuta con --profile failover, que aparta al líder hasta ${seconds} s`,
   }),
+  'takeover-unclaimed': entry({
+    en: () =>
+      'another node took over from the leader, which the manifest does not claim. To have that tested in full, add "options": {"failover": "highest-log"}',
+    es: () =>
+      'otro nodo sustituyó al líder, cosa que el manifiesto no declara. Para probarlo a fondo, añade "options": {"failover": "highest-log"}',
+  }),
+  'takeover-slow': entry<{ seconds: number }>({
+    en: ({ seconds }) =>
+      `without one node, the others needed up to ${seconds} s to accept a write, and most faults end sooner. To make them last, add "pace": {"failoverSeconds": ${seconds}} to the manifest`,
+    es: ({ seconds }) =>
+      `sin uno de los nodos, los demás tardaron hasta ${seconds} s en aceptar una escritura, y casi todos los fallos terminan antes. Para alargarlos, añade "pace": {"failoverSeconds": ${seconds}} al manifiesto`,
+  }),
   'failover-seed-added': entry<{ seed: number }>({
     en: ({ seed }) => `seed ${seed} was added, because no fault of the others lasted until a failover`,
     es: ({ seed }) =>

@@ -29,8 +29,8 @@ export const initMessages = {
     es: () => 'deteniendo',
   }),
   'init.trying': entry<Texts<'file'>>({
-    en: ({ file }) => `writing ${file}, and trying a write and a read`,
-    es: ({ file }) => `creando ${file}, y probando una escritura y una lectura`,
+    en: ({ file }) => `writing ${file}, and trying a write, a read, and up to 30 s without each node`,
+    es: ({ file }) => `creando ${file}, y probando una escritura, una lectura y hasta 30 s sin cada nodo`,
   }),
   'init.untested': entry<Texts<'file' | 'command'>>({
     en: ({ file, command }) =>
@@ -218,6 +218,24 @@ export const initMessages = {
   'init.slow': entry<Texts<'timeoutMs' | 'ms'>>({
     en: ({ timeoutMs, ms }) => `"timeoutMs" is ${timeoutMs}: a request took ${ms} ms`,
     es: ({ timeoutMs, ms }) => `"timeoutMs" es ${timeoutMs}: una solicitud tardó ${ms} ms`,
+  }),
+  'init.takes-over': entry({
+    en: () => '"failover" is highest-log: another node accepted writes while the leader was cut off',
+    es: () => '"failover" es highest-log: otro nodo aceptó escrituras mientras el líder estaba aislado',
+  }),
+  'init.fixed-leader': entry<{ seconds: number }>({
+    en: ({ seconds }) => `"failover" is none: no other node accepted a write in ${seconds} s without n1`,
+    es: ({ seconds }) => `"failover" es none: ningún otro nodo aceptó una escritura en ${seconds} s sin n1`,
+  }),
+  'init.node-needed': entry<{ node: string; seconds: number }>({
+    en: ({ node, seconds }) => `no write was accepted in ${seconds} s without ${node}`,
+    es: ({ node, seconds }) => `no se aceptó ninguna escritura en ${seconds} s sin ${node}`,
+  }),
+  'init.slow-takeover': entry<{ seconds: number }>({
+    en: ({ seconds }) =>
+      `"failoverSeconds" is ${seconds}: without one node, the others needed that long to accept a write. Runs last longer, so that faults outlast it`,
+    es: ({ seconds }) =>
+      `"failoverSeconds" es ${seconds}: sin uno de los nodos, los demás tardaron eso en aceptar una escritura. Las ejecuciones se alargan para que los fallos duren más`,
   }),
   'init.missed': entry<Texts<'nodes'>>({
     en: ({ nodes }) =>

@@ -79,9 +79,13 @@ export const warningMessages = {
   }),
   'replicas-hidden': entry({
     en: () =>
-      'the replicas were not compared, because they could not be read directly. Convergence was checked only through the proxy',
+      'convergence was not tested: the replicas could not be read directly, and were not compared through the proxy. That takes a run that leaves the faults and their timing to Ordeal, and a proxy that serves without each node',
     es: () =>
-      'no se compararon las réplicas, porque no se pudieron leer directamente. La convergencia solo se comprobó a través del proxy',
+      'no se probó la convergencia: las réplicas no se pudieron leer directamente ni se compararon a través del proxy. Para eso hace falta una ejecución que deje a Ordeal elegir los fallos y su duración, y un proxy que responda sin cada nodo',
+  }),
+  'convergence-hidden': entry({
+    en: () => 'no two replicas were compared, because the proxy hides them',
+    es: () => 'no se compararon dos réplicas, porque el proxy las oculta',
   }),
   'some-replicas-hidden': entry<Texts<'hidden'>>({
     en: ({ hidden }) => `some replicas were not compared, because they could not be read directly: ${hidden}`,

@@ -1,0 +1,14 @@
+/** An absence is the turn of one node when a run takes each away (harness/run/absences). */
+
+/** The nemesis event that follows each. */
+export const absenceEvent = 'absence';
+
+/** The value of that event. Times count from the moment at which the node was taken away. */
+export type Absence = {
+  readonly node: string;
+  readonly awayMs: number;
+  /** When the others first acknowledged a write, or null if they did not. */
+  readonly servedMs: number | null;
+  /** Clients write only at the absent node, so the others had no write to acknowledge. */
+  readonly isUnasked?: true;
+};

@@ -1,0 +1,78 @@
+/** Finds out whether the other nodes serve without each one, and how soon. It cuts off each node in turn, as a run does. */
+import { nodeNumber, type NodeId } from '../base/ids.ts';
+import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { Takeover } from '../contract/initTrial.ts';
+import { openLink, type LinkRule } from '../contract/runtime.ts';
+import { absenceLimits } from '../faults/heldFault.ts';
+import { linksOf } from '../run/progress/missedWrite.ts';
+import type { RunningCluster } from '../targets/systemUnderTest.ts';
+import type { Prober } from './prober.ts';
+
+export interface Serving {
+  readonly cluster: RunningCluster;
+  readonly prober: Prober;
+  readonly profile: ApiProfile;
+  /** Without the proxies. */
+  readonly nodes: readonly NodeId[];
+}
+
+/** How long the whole cluster may take to serve again. */
+const returnMs = absenceLimits.returnMs;
+/** A follower may forward a write to the absent leader, and wait long for it. It gets another after this time. */
+const retryMs = 500;
+
+/** Stops at the first node without which the others do not serve. Undefined if the cluster did not serve to begin with. */
+export async function measureTakeover(serving: Serving): Promise<Takeover | undefined> {
+  const writers = await writersAmong(serving, serving.prober.entrances, returnMs);
+  if (writers.length === 0) return undefined;
+  // A sole writer goes first, so that its successor has a turn too.
+  const order = serving.nodes.toSorted((one, other) => +writers.includes(other) - +writers.includes(one));
+  const servedMs: number[] = [];
+  for (const node of order) {
+    const tookMs = await timeWithout(serving, node);
+    if (tookMs === undefined) return { servedMs, needed: nodeNumber(node) };
+    servedMs.push(tookMs);
+    if ((await writersAmong(serving, serving.prober.entrances, returnMs)).length === 0) break;
+  }
+  return { servedMs };
+}
+
+/** Undefined if the others accepted no write. */
+async function timeWithout(serving: Serving, node: NodeId): Promise<number | undefined> {
+  const { cluster, prober } = serving;
+  const setLinks = (mode: LinkRule['mode']): Promise<unknown> =>
+    cluster.perform(linksOf(node, cluster.nodes, { ...openLink, mode }));
+  await setLinks('reset');
+  const startMs = performance.now();
+  const others = prober.entrances.filter((other) => other !== node);
+  const hasServed = (await writersAmong(serving, others, absenceLimits.usualMs)).length > 0;
+  const tookMs = performance.now() - startMs;
+  await setLinks(openLink.mode);
+  return hasServed ? tookMs : undefined;
+}
+
+/** Writes at each node until one accepts. A node that keeps a request waiting does not hold up the others. */
+async function writersAmong(
+  { prober, profile }: Serving,
+  nodes: readonly NodeId[],
+  limitMs: number,
+): Promise<readonly NodeId[]> {
+  const writers: NodeId[] = [];
+  const open = new Map<NodeId, number>();
+  let failure: unknown;
+  const write = async (node: NodeId): Promise<void> => {
+    open.set(node, performance.now());
+    const { outcome } = await prober.write(profile, node, prober.newKey(), prober.newValue());
+    open.delete(node);
+    if (outcome.kind === 'ok') writers.push(node);
+  };
+  await prober.eventually(limitMs, () => {
+    if (failure !== undefined) throw failure;
+    if (writers.length > 0) return Promise.resolve(true);
+    for (const node of nodes)
+      if (performance.now() - (open.get(node) ?? -Infinity) > retryMs)
+        write(node).catch((error: unknown) => (failure = error));
+    return Promise.resolve(false);
+  });
+  return [...writers];
+}

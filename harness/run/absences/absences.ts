@@ -1,0 +1,206 @@
+/**
+ * Takes each node away in turn, after the time limit and under load. The run need not know who leads, or whether anybody does:
+ * if one node matters more than the others, its turn comes.
+ *
+ *   time limit |== n1 away ====== the others serve ==|-- n1 returns --|== n2 away ==|-- n2 returns --| … heal
+ *
+ * Some writes wait at the absent node until it is back. A leader that was replaced meanwhile may acknowledge them only then.
+ */
+import type { NodeId } from '../../base/ids.ts';
+import { createPrng } from '../../base/prng.ts';
+import { waitingWritesMax } from '../../client/waitingWrites.ts';
+import { absenceEvent, type Absence } from '../../contract/absence.ts';
+import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
+import type { Op } from '../../contract/event.ts';
+import { decodeFaultEvent } from '../../contract/faultEvent.ts';
+import { ordinaryPace, paceOf } from '../../contract/pace.ts';
+import { replicationOf } from '../../contract/replication.ts';
+import { rosterOf } from '../../contract/roster.ts';
+import type { ScheduleEntry } from '../../contract/schedule.ts';
+import { attemptOf } from '../../faults/faultReports.ts';
+import { absenceLimits, isOfAbsences } from '../../faults/heldFault.ts';
+import { writesIn } from '../../generator/writes.ts';
+import type { DirectedRun } from '../director.ts';
+import { FaultSteps, type StartedFault } from '../faultSteps.ts';
+import type { RunnerOptions } from '../runnerOptions.ts';
+import { programPaceMinMs, Reactions } from '../situations/reactions.ts';
+import { Stage } from '../situations/stage.ts';
+import { waitUntil, type Waits } from '../waits.ts';
+
+/** After this many absences without service, the system evidently needs its nodes, and the remaining ones are short. */
+const vainMax = 2;
+/** Timers are drawn at random, so a node stays away this much longer than the longest takeover so far. */
+const timerMargin = 1.25;
+
+/** More than a turn spends on anything but the wait for the others: restarts, the proof of a stall, and the return. */
+const turnOverheadMs = 600_000;
+
+/** How far they may prolong a run. It only has to stop one that hangs. */
+export function absencesMaxMs({ schedule, nodes }: RunConfig): number {
+  const turnsMs = schedule.filter(isOfAbsences).map(({ durationMs }) => durationMs + turnOverheadMs);
+  return nodes * turnsMs.reduce((sum, ms) => sum + ms, 0);
+}
+
+export class Absences {
+  /** Set once every turn is over. */
+  isDone = false;
+  private readonly run: DirectedRun;
+  private readonly options: RunnerOptions;
+  private readonly steps: FaultSteps;
+  private readonly reactions: Reactions;
+  private readonly script: Waits;
+  /** The longest that the others have needed before they served. */
+  private longestMs = 0;
+  private vain = 0;
+  private hasFaultFailed = false;
+
+  constructor(run: DirectedRun, options: RunnerOptions) {
+    const { config, workload } = options;
+    this.run = run;
+    this.options = options;
+    this.steps = new FaultSteps(run);
+    this.reactions = new Reactions({
+      run,
+      isWrite: writesIn([], workload),
+      mayFailOver: true,
+      isDelayed: () => false,
+      paceMinMs: testsReferenceModel(config) ? 0 : programPaceMinMs,
+    });
+    this.script = this.playAll(config.schedule.filter(isOfAbsences));
+  }
+
+  /** Takes every step that is possible now. Returns when to call again if nothing happens earlier. */
+  advance(): number | null {
+    return this.script.next().value?.untilNs ?? null;
+  }
+
+  /** Receives each event of the history. */
+  observe(op: Op): void {
+    if (op.process !== 'nemesis') this.reactions.observe(op);
+    else if (attemptOf(decodeFaultEvent(op))?.failure !== undefined) this.hasFaultFailed = true;
+  }
+
+  /** The run is about to heal, perhaps in the middle of a turn. */
+  onEnd(): void {
+    this.run.clients.endWaiting(this.run.port.nowNs);
+  }
+
+  private *playAll(entries: readonly ScheduleEntry[]): Waits {
+    const { port } = this.run;
+    const { config } = this.options;
+    const [first, ...further] = entries.filter(({ atMs }) => atMs <= config.timeLimitSeconds * 1000);
+    if (first !== undefined) {
+      yield* waitUntil(port, () => false, port.atMs(first.atMs));
+      yield* this.playRound(first);
+      // The run's other faults were then too short to bring about a takeover.
+      const allowedSeconds = Math.max(ordinaryPace.failoverSeconds, paceOf(config)?.failoverSeconds ?? 0);
+      if (this.longestMs > 1000 * allowedSeconds) for (const entry of further) yield* this.playRound(entry);
+    }
+    this.isDone = true;
+  }
+
+  private *playRound(entry: ScheduleEntry): Waits {
+    const { run, steps, reactions } = this;
+    const prng = createPrng(this.options.config.seed).fork(`absences-${entry.id}`);
+    const stage = new Stage({ run, steps, reactions, entries: [entry], prng });
+    // The likely leader goes first. Its absence shows how long the timers are that the others' should outlast.
+    for (const node of [stage.leader, ...stage.except(stage.leader)]) {
+      yield* waitUntil(run.port, () => !steps.isStarting, run.faults.restartsDueNs);
+      const hadServed = yield* reactions.service(stage.nodes);
+      // Without service, an absence would show nothing. The end of the run finds out what is wrong.
+      if (!hadServed || run.progress.stall !== undefined) return;
+      yield* this.playTurn(stage, entry, node);
+    }
+  }
+
+  private *playTurn(stage: Stage, entry: ScheduleEntry, node: NodeId): Waits {
+    const { clients, port } = this.run;
+    const limitMs =
+      this.vain < vainMax ? entry.durationMs : Math.min(entry.durationMs, absenceLimits.shortMs);
+    this.hasFaultFailed = false;
+    // Later writes to the same keys would cover one that is acknowledged and lost.
+    let restsLeft = 0;
+    const restKeys = (): void => {
+      if (restsLeft-- > 0) stage.restKeys();
+    };
+    // A write that is sent while the fault starts has to wait too.
+    clients.startWaiting(node, absenceLimits.waitingMs(entry), restKeys);
+    const away = yield* stage.start([entry.fault], { nodes: [node] });
+    if (away === undefined || this.hasFaultFailed) {
+      clients.endWaiting(port.nowNs);
+      return yield* stage.stop(away);
+    }
+    const sinceMs = port.elapsedMs();
+    stage.restKeys();
+    restsLeft = waitingWritesMax;
+    yield* stage.divideClients([node]);
+    const servedMs = yield* this.awaitOthers(stage, node, sinceMs, limitMs);
+    const awayMs = Math.round(port.elapsedMs() - sinceMs);
+    yield* this.bringBack(stage, node, away);
+    const absence: Absence = { node, awayMs, servedMs, ...(!this.canAskOthers(node) && { isUnasked: true }) };
+    clients.recordNemesis({ f: absenceEvent, value: absence }, port.nowNs);
+    yield* this.awaitReturn(stage, servedMs ?? awayMs);
+  }
+
+  /** Returns how long the others needed to accept a write, or null if they accepted none. */
+  private *awaitOthers(stage: Stage, node: NodeId, sinceMs: number, limitMs: number): Waits<number | null> {
+    const { port, progress } = this.run;
+    const { wait } = stage;
+    const others = stage.except(node);
+    const awayMs = (): number => Math.round(port.elapsedMs() - sinceMs);
+    let hasServed = yield* wait.firstWrite(others, limitMs / wait.paceMs);
+    if (!hasServed && this.isTakeoverClaimed(others)) {
+      const furtherMs = this.options.isLive === true ? absenceLimits.usualMs : undefined;
+      hasServed = (yield* progress.demandAfter(others, awayMs(), furtherMs)) !== undefined;
+    }
+    if (!hasServed) {
+      this.vain++;
+      return null;
+    }
+    const servedMs = awayMs();
+    const leastMs = Math.min(limitMs, Math.max(wait.paceMs, timerMargin * this.longestMs));
+    this.longestMs = Math.max(this.longestMs, servedMs);
+    yield* wait.service(others, 1);
+    yield* wait.elapse(Math.max(0, leastMs - awayMs()) / wait.paceMs);
+    return servedMs;
+  }
+
+  /**
+   * A node with waiting writes hears the others before they hear it. It then learns that it was replaced and what they have
+   * committed in one step, instead of stepping down first. What it sent meanwhile arrives afterwards.
+   */
+  private *bringBack(stage: Stage, node: NodeId, away: StartedFault): Waits {
+    if (away.fault !== 'partition' || !this.run.clients.isWaiting) return yield* stage.stop(away);
+    const mute = yield* stage.start([away.fault], { from: [node], to: stage.except(node), mode: 'hold' });
+    yield* stage.stop(away);
+    yield* stage.wait.briefly(0.5);
+    yield* stage.stop(mute);
+  }
+
+  /** A node that the others had to replace gets as long to find its place again. */
+  private *awaitReturn(stage: Stage, neededMs: number): Waits {
+    const { clients, port, faults } = this.run;
+    const { wait } = stage;
+    yield* waitUntil(port, () => !this.steps.isStarting, faults.restartsDueNs);
+    yield* wait.elapse(Math.max(1, Math.min(neededMs, absenceLimits.returnMs) / wait.paceMs));
+    yield* wait.until(() => !clients.isWaiting, Math.min(2, absenceLimits.returnMs / wait.paceMs));
+    clients.endWaiting(port.nowNs);
+    stage.releaseClients();
+  }
+
+  /** False if clients write only at this node, so that no write could show a takeover. */
+  private canAskOthers(node: NodeId): boolean {
+    const { profile, model, config } = this.options;
+    return (
+      profile?.writesAtFirst !== true || rosterOf(model, config.options, config.nodes).entrances[0] !== node
+    );
+  }
+
+  private isTakeoverClaimed(others: readonly NodeId[]): boolean {
+    const { faults, progress } = this.run;
+    const { model, config, awaitsCatchUp } = this.options;
+    const isElected = replicationOf(model, config).leadership === 'elected';
+    const isWhole = faults.down.length === 0 && others.length + 1 === config.nodes;
+    return isElected && isWhole && awaitsCatchUp === true && progress.isDemandedOf(others);
+  }
+}

@@ -1,0 +1,121 @@
+/** Each node is taken away, in virtual time, from programs whose manifests say little. */
+import assert from 'node:assert/strict';
+import { simulate, type SimOptions } from '../../../../harness/campaign/simulate.ts';
+import { campaignSummary } from '../../../../harness/cli/sim/summary.ts';
+import { runPaths } from '../../../../harness/store/runFolder.ts';
+import { textOfPage } from '../../../english.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { writePrimary, writeProxied } from './stores.ts';
+
+function campaign(submission: string, options: SimOptions = {}) {
+  return simulate({
+    submission,
+    seed: 1,
+    seeds: 1,
+    jobs: 1,
+    rate: 10,
+    store: false,
+    shrink: false,
+    ...options,
+  });
+}
+
+/** No timed fault gets in the way. */
+const onlyAbsences = { profile: 'failover@3', faultInterval: 1000, timeLimit: 1 };
+
+describe('taking each node away', function () {
+  this.timeout(120_000);
+  const folder = temporaryFolder();
+
+  it('finds a slow takeover that the manifest does not mention, and names the fields', async () => {
+    const result = await campaign(writePrimary(folder(), 'splits'), { rate: 5 });
+    assert.equal(result.failures[0]?.profile, 'failover');
+    assert.match(result.caveats.join('\n'), /"failoverSeconds": (9|10)\}/);
+    assert.match(result.caveats.join('\n'), /"failover": "highest-log"/);
+  });
+
+  it('needs no known leader, and does not count changes that it cannot see', async () => {
+    const raft = { model: 'raft', options: { reads: 'follower' } };
+    const result = await campaign(writePrimary(folder(), 'splits', raft, 'forward'), onlyAbsences);
+    assert.equal(result.valid, false);
+    assert.match(campaignSummary(result), /leader changes: not visible; each node was taken away/);
+    assert.doesNotMatch(result.caveats.join(), /may have missed it/);
+  });
+
+  it('passes a fixed leader after the whole wait, and says what it saw', async () => {
+    const { valid, failover } = await campaign(writePrimary(folder(), 'fixed'), onlyAbsences);
+    assert.deepEqual([valid, failover], [true, { leaderChanges: 0, untested: 'kept', awaySeconds: 30 }]);
+  });
+
+  it('does not wait for a takeover that the manifest rules out', async () => {
+    const submission = writePrimary(folder(), 'fixed', { options: { reads: 'any', failover: 'none' } });
+    const { valid, failover, operations } = await campaign(submission, onlyAbsences);
+    assert.deepEqual([valid, failover?.untested], [true, 'fixed-leader']);
+    assert.ok(operations < 300, `${operations}`);
+  });
+
+  it('is a stall if the manifest claims a takeover that does not come', async () => {
+    const submission = writePrimary(folder(), 'fixed', {
+      options: { reads: 'any', failover: 'highest-log' },
+    });
+    const { failures } = await campaign(submission, onlyAbsences);
+    assert.equal(failures[0]?.kind, 'stall');
+    assert.match(failures[0].explanation, /n[23] and n[23]/);
+  });
+
+  it("is left out if the user chose the faults, and the model's default is then not called a fact", async () => {
+    const result = await campaign(writePrimary(folder(), 'splits'), { faults: 'pause' });
+    assert.deepEqual([result.valid, result.seeds, result.failover?.untested], [true, 1, 'unstated']);
+    assert.match(campaignSummary(result), /the manifest does not say whether another node takes over/);
+  });
+
+  for (const [mode, valid] of [
+    ['by-index', false],
+    ['yields', true],
+  ] as const)
+    it(`hears what a replaced leader answers once it is back: ${mode}`, async () => {
+      const options = { ...onlyAbsences, faults: undefined, rate: 40, guarantee: 'no-lost-writes' };
+      assert.equal((await campaign(writePrimary(folder(), mode), options)).valid, valid);
+    });
+});
+
+describe('replicas that only a proxy can read', function () {
+  this.timeout(120_000);
+  const folder = temporaryFolder();
+  const convergence = { ...onlyAbsences, guarantee: 'convergence' };
+
+  it('are compared by reading with each node away', async () => {
+    const { valid, checked, caveats } = await campaign(writeProxied(folder(), 'resends'), onlyAbsences);
+    assert.deepEqual([valid, checked?.checks.includes('convergence')], [true, true]);
+    assert.doesNotMatch(caveats.join(), /convergence was not tested/);
+  });
+
+  it('have diverged if a response differs only while a node is away', async () => {
+    const options = { ...convergence, store: true, out: folder() };
+    const result = await campaign(writeProxied(folder(), 'forgets'), options);
+    const { failures } = result;
+    assert.match(failures[0]!.explanation, /while n1 was cut off/);
+    const page = textOfPage(runPaths(failures[0]!.folder!).report);
+    assert.match(page, /while n1 was cut off\. The copy that it falls back to differs/);
+    assert.doesNotMatch(page, /Likely cause|alternating/);
+  });
+
+  it('are neither accused nor said to converge if each key has one copy', async () => {
+    const { valid, checked, caveats } = await campaign(writeProxied(folder(), 'shards'), onlyAbsences);
+    assert.deepEqual([valid, checked?.checks], [true, ['no-lost-writes']]);
+    assert.match(caveats.join(), /convergence was not tested/);
+  });
+
+  it('are not compared once a direct read has crashed one, which is no violation', async () => {
+    const { valid, checked } = await campaign(writeProxied(folder(), 'chokes'), onlyAbsences);
+    assert.deepEqual([valid, checked?.checks], [true, ['no-lost-writes']]);
+  });
+
+  for (const revision of [1, 3])
+    it(`leave a run that checks only convergence unknown if they were not compared, in revision ${revision}`, async () => {
+      const options = { profile: `partition@${revision}`, timeLimit: 3, guarantee: 'convergence' };
+      const result = await campaign(writeProxied(folder(), 'resends'), options);
+      assert.equal(result.valid, 'unknown');
+      assert.match(campaignSummary(result), /no two replicas were compared/);
+    });
+});
