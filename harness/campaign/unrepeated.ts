@@ -1,6 +1,6 @@
 /** A failure in a run that did not repeat. What was seen stands, but nothing that needs the same run again is done with it. */
 import { message, phrasesOf, withCoded } from '../contract/messages/index.ts';
-import type { RecordedRun } from './serve.ts';
+import type { Recorded } from '../contract/recorded.ts';
 import type { Trial } from './trials/trial.ts';
 
 export function unrepeatedTrial(trial: Trial): Trial {
@@ -10,7 +10,7 @@ export function unrepeatedTrial(trial: Trial): Trial {
 }
 
 /** Its run folder has the caveat too. */
-export function unrepeatedRun(run: RecordedRun): RecordedRun {
+export function unrepeatedRun<Run extends Recorded & { readonly trial: Trial }>(run: Run): Run {
   if (run.trial.isUnrepeated === true) return run;
   const warnings = [message('failure-unrepeated'), ...(run.warnings ?? [])];
   return { ...run, trial: unrepeatedTrial(run.trial), warnings };

@@ -9,7 +9,7 @@ import { claimsToSurviveAll } from '../faults/survival.ts';
 import { overtimeMaxMs } from '../run/overtime.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { functionOnProcesses } from '../runtime/functions/onProcesses.ts';
-import type { RunFolder } from '../store/runFolder.ts';
+import { runPaths, type RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
 import { driveRun, type DriverOptions } from '../runtime/process/processDriver.ts';
 import type { RunningSystem, StartContext } from '../targets/systemUnderTest.ts';
@@ -106,16 +106,29 @@ export async function execute(
     const writeError = writes.error;
     const problem = interrupted || writeError ? null : preflight?.diagnose(history, cluster);
     if (problem) return { history, failure: null, problem };
+    const execution = { ...recorded, ...(abandoned && { abandoned }), writeError, output, system };
     // A mark has rules of its own for a node that does not come back, which also know what the grader's machine lacks.
-    const down = isGraded || writeError || abandoned ? [] : (system.downNodes?.() ?? []);
-    const failure =
-      recorded.failure ?? (await failureToRestart(plan, recorded, down, folder.paths.nodes, context.signal));
-    return { ...recorded, failure, ...(abandoned && { abandoned }), writeError, output, system };
+    return isGraded ? execution : await withRestartsTested(execution, plan, system, start);
   } finally {
     writes.attempt(() => writer.close());
     await linkWatch?.stop();
     await system.close();
   }
+}
+
+async function withRestartsTested(
+  execution: Execution,
+  plan: Plan,
+  system: RunningSystem,
+  { folder, signal }: StartContext,
+): Promise<Execution> {
+  const { failure, writeError, abandoned } = execution;
+  if (failure !== null || writeError !== undefined || abandoned !== undefined) return execution;
+  const down = system.downNodes?.() ?? [];
+  return {
+    ...execution,
+    failure: await failureToRestart(plan, execution, down, runPaths(folder).nodes, signal),
+  };
 }
 
 function atMostEvery(
