@@ -3,6 +3,7 @@
  * unsynced data or is about to sync. The run then injects the fault (faults/triggered.ts). Any moment is fair, since the program
  * claims to survive a power loss.
  */
+import type { NodeId } from '../base/ids.ts';
 import { createPrng, type Prng } from '../base/prng.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { TrappedMessage } from '../contract/trap.ts';
@@ -13,7 +14,7 @@ import type { VirtualProcess } from './virtualProcess.ts';
 
 type Sender = Pick<
   VirtualProcess,
-  'node' | 'isUp' | 'isRunning' | 'hasUnsyncedData' | 'hasStalledSync' | 'fileCallTrap' | 'start'
+  'node' | 'isUp' | 'hasUnsyncedData' | 'hasStalledSync' | 'fileCallTrap' | 'start'
 >;
 
 export interface AfterSendSetup {
@@ -24,21 +25,21 @@ export interface AfterSendSetup {
   readonly simulation: Pick<Simulation, 'scheduler' | 'report'>;
 }
 
-/** The messages of one kind. Those that leave during a stalled sync count as a kind of their own. */
+/** The moments of one kind, such as after a vote. Messages that leave during a stalled sync have kinds of their own. */
 interface Kind {
   readonly prng: Prng;
-  sent: number;
+  seen: number;
   strikes: number;
 }
 
 /**
- * Each of the first messages of a kind is followed up with this chance, and later ones ever more seldom. So a rare kind, such as a
- * vote, gets as many power losses as a heartbeat. Each power loss halves the chance, or a log file would let no node run for long.
+ * Each of the first moments of a kind is picked with this chance, and later ones ever more seldom. So a rare kind, such as a vote,
+ * gets as many power losses as a heartbeat. Each power loss halves the chance, or a log file would let no node run for long.
  */
 const firstChance = 0.5;
-const firstMessages = 16;
-/** A sync that begins this soon after a message may be the one that should have preceded it. */
-const syncWaitUs = 2000;
+const firstMoments = 16;
+/** A sync that begins this soon after a send may be the one that should have preceded it. */
+const lateSyncUs = 500;
 
 export class PowerLossAfterSend {
   /** True while the run is told of a moment. The power loss that it orders must not wait for another. */
@@ -47,22 +48,47 @@ export class PowerLossAfterSend {
   openBatches = 0;
   private readonly setup: AfterSendSetup;
   private readonly kinds = new Map<string, Kind>();
-  /** Only one message is followed up at a time. */
-  private isFollowing = false;
+  private readonly latestWrites = new Map<NodeId, { readonly to: NodeId; readonly atUs: number }>();
 
   constructor(setup: AfterSendSetup) {
     this.setup = setup;
   }
 
-  /** The sender is in the middle of a step. */
+  /** The sender is in the middle of a step, and may yet sync in it. */
+  onWrite(from: NodeId, to: NodeId): void {
+    const sender = this.nodeNamed(from);
+    if (sender === undefined) return;
+    this.latestWrites.set(from, { to, atUs: this.setup.simulation.scheduler.nowUs });
+    sender.fileCallTrap ??= () => this.strikesAtFileCall(sender);
+  }
+
   onSend(message: TrappedMessage): void {
-    const sender = this.setup.processes.find(({ node }) => node === message.from);
-    if (sender?.isUp !== true) return;
+    const sender = this.nodeNamed(message.from);
+    if (sender === undefined) return;
+    // A datagram, or a Maelstrom message, is sent as it is written.
+    this.onWrite(message.from, message.to);
     const kind = this.kindNamed(`${message.kind} ${sender.hasStalledSync}`);
-    kind.sent++;
-    if (this.isFollowing || !this.mayStrike) return;
-    const chance = (firstChance * Math.min(1, firstMessages / kind.sent)) / 2 ** kind.strikes;
-    if (kind.prng.chance(chance)) this.follow(sender, message, kind);
+    if (!this.picks(kind)) return;
+    this.setup.simulation.scheduler.after(0, () => {
+      if (this.mayStrike && sender.isUp && sender.hasUnsyncedData) this.strike(message, kind);
+    });
+  }
+
+  private strikesAtFileCall(sender: Sender): boolean {
+    const { entry, traps, simulation } = this.setup;
+    const { to, atUs } = this.latestWrites.get(sender.node)!;
+    if (!sender.isUp || simulation.scheduler.nowUs - atUs > lateSyncUs) return false;
+    const name = this.nodeNamed(to) === undefined ? 'sync after a response' : 'sync after a message';
+    const kind = this.kindNamed(name);
+    if (!this.picks(kind)) return false;
+    simulation.scheduler.after(0, () => {
+      const { openBatches } = this;
+      this.strike({ kind: name, from: sender.node, to }, kind);
+      // The node ends at its call. A run that has begun to heal at this very moment would never start it again.
+      const isIgnored = this.openBatches === openBatches && !traps.isArmed(entry.id);
+      if (isIgnored) sender.start(() => undefined);
+    });
+    return true;
   }
 
   private get mayStrike(): boolean {
@@ -71,44 +97,22 @@ export class PowerLossAfterSend {
     return traps.isArmed(entry.id) && this.openBatches === 0 && run.watcher?.isOverdue !== true;
   }
 
+  private picks(kind: Kind): boolean {
+    if (!this.mayStrike) return false;
+    kind.seen++;
+    return kind.prng.chance((firstChance * Math.min(1, firstMoments / kind.seen)) / 2 ** kind.strikes);
+  }
+
+  private nodeNamed(name: NodeId): Sender | undefined {
+    return this.setup.processes.find(({ node }) => node === name);
+  }
+
   private kindNamed(name: string): Kind {
     const known = this.kinds.get(name);
     if (known !== undefined) return known;
-    const kind = { prng: createPrng(this.setup.entry.seed).fork(name), sent: 0, strikes: 0 };
+    const kind = { prng: createPrng(this.setup.entry.seed).fork(name), seen: 0, strikes: 0 };
     this.kinds.set(name, kind);
     return kind;
-  }
-
-  private follow(sender: Sender, message: TrappedMessage, kind: Kind): void {
-    const { entry, traps, simulation } = this.setup;
-    const { scheduler } = simulation;
-    let isOver = false;
-    const end = (): void => {
-      if (isOver) return;
-      isOver = true;
-      this.isFollowing = false;
-      if (sender.fileCallTrap === atFileCall) sender.fileCallTrap = undefined;
-    };
-    const atFileCall = (): boolean => {
-      end();
-      if (!this.mayStrike) return false;
-      scheduler.after(0, () => {
-        const { openBatches } = this;
-        this.strike(message, kind);
-        // The node ends at its call. A run that has begun to heal at this very moment would never start it again.
-        const isIgnored = this.openBatches === openBatches && !traps.isArmed(entry.id);
-        if (isIgnored) sender.start(() => undefined);
-      });
-      return true;
-    };
-    this.isFollowing = true;
-    sender.fileCallTrap = atFileCall;
-    scheduler.after(syncWaitUs, end);
-    scheduler.after(0, () => {
-      if (isOver || !this.mayStrike || !sender.isRunning || !sender.hasUnsyncedData) return;
-      end();
-      this.strike(message, kind);
-    });
   }
 
   private strike(message: TrappedMessage, kind: Kind): void {

@@ -407,6 +407,7 @@ function afterSendOf(
   if (entry === undefined || traps === undefined) return undefined;
   const afterSend = new PowerLossAfterSend({ ...parts, entry, traps });
   network.onSend = (sent) => afterSend.onSend(sent);
+  network.onWrite = (from, to) => afterSend.onWrite(from, to);
   return afterSend;
 }
 

@@ -142,6 +142,8 @@ export class SimNetwork {
   onArrival: ((from: NodeId, to: NodeId, message: unknown, sentUs: number) => void) | undefined;
   /** Called for each message that a trap could catch, and by the sockets on this network for each response to a client. */
   onSend: ((message: TrappedMessage) => void) | undefined;
+  /** Called by those sockets as soon as a program writes to a connection, which is before the message is sent. */
+  onWrite: ((from: NodeId, to: NodeId) => void) | undefined;
   /** Called by the sockets on this network for all bytes that are sent, to clients too. */
   onOutput: ((from: NodeId, to: NodeId, bytes: Uint8Array) => void) | undefined;
   /** Called by the sockets on this network, for each connection between nodes that cannot be made. */

@@ -247,6 +247,7 @@ export class SocketNetwork {
       step: (run) =>
         client.isNew ? scheduler.after(connection.handshakeUs, () => from.step(run)) : from.step(run),
       carry: (segment, number) => this.carry(connection, 'client', segment, number),
+      wrote: () => this.network.onWrite?.(from.node, to),
       site: () => this.siteOf(from.node),
       closed: () => {
         from.streams.delete(client);
@@ -257,6 +258,7 @@ export class SocketNetwork {
       scheduler,
       step: (run) => connection.acceptor?.step(run),
       carry: (segment, number) => this.carry(connection, 'server', segment, number),
+      wrote: () => from.node !== observer && this.network.onWrite?.(to, from.node),
       site: () => this.siteOf(to),
       closed: () => connection.acceptor?.streams.delete(server),
     });

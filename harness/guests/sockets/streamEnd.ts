@@ -15,6 +15,8 @@ export interface StreamContext {
   step(run: () => void): void;
   /** Carries a segment to the other end, which calls `receive`. */
   carry(segment: Segment, number: number): void;
+  /** The owner has written bytes, which are carried once its step is over. */
+  wrote?(): void;
   /** In a recorded run, where the owner's code is sending from. */
   site(): number | undefined;
   /** This end needs no more cleaning up. */
@@ -59,6 +61,7 @@ export class StreamEnd implements Stream {
   write(bytes: Buffer): void {
     if (this.state !== 'open' || this.hasEnded || bytes.length === 0) return;
     if (this.unsent.length === 0 || this.site === undefined) this.site = this.context.site();
+    this.context.wrote?.();
     if (this.unsent.push(bytes) === 1) this.context.scheduler.after(0, this.flush);
   }
 

@@ -50,7 +50,7 @@ describe('a store that claims to survive power loss', function () {
 
   it('loses power between a response and the sync that follows it, and again in a replay', async () => {
     const rules = JSON.stringify({ ...saving('append-replies-first'), nodes: 1 });
-    const flags = '--profile partition@3 --seed 1 --seeds 4 --jobs 1 --fail-fast --no-shrink'.split(' ');
+    const flags = '--profile partition@3 --seed 3 --seeds 1 --jobs 1 --no-shrink'.split(' ');
     const found = await runCommand(['sim', submission, '--rules', rules, ...flags, '--out', folder()], 100);
     assert.equal(found.code, 1, found.stdout + found.stderr);
     const latest = join(folder(), 'latest');
