@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Json } from '../../../harness/base/json.ts';
 import { attemptOutcome } from '../../../harness/client/outcome.ts';
@@ -153,6 +153,17 @@ describe('ordeal init with pasted commands', function () {
     const { code, stderr } = await runCommand(['init', folder(), '--in-memory', ...pair]);
     assert.equal(code, 3, stderr);
     assert.match(stderr, /got no reply[^]*printed: TypeError: table\.put is not a function/);
+  });
+
+  it('points to the manifest if no node starts, with a command that works after an edit', async () => {
+    write('adapter.mjs', lineAdapter);
+    const draft: Manifest = { name: 'kv', model: 'eventual', nodes: 1, run: ['./absent', '{port}'] };
+    write('submission.json', JSON.stringify(markedAsDraft({ ...draft, client: 'adapter.mjs' }, true)));
+    const { code, stderr } = await runCommand(['init', folder()]);
+    assert.equal(code, 3, stderr);
+    assert.match(stderr, /Check the commands in \S+submission\.json.* --force\n/);
+    const [, logs] = /(\S+ordeal-init-\w+)\/trial/.exec(stderr)!;
+    rmSync(logs!, { recursive: true });
   });
 
   it('goes on through a filled-in adapter, and learns that data is lost', async () => {
