@@ -2,7 +2,7 @@
  * Chooses the node for each request. A client starts at its home node and then sticks to the node that last
  * responded, until that node fails. Reads and writes are tracked separately: a system may serve reads anywhere but
  * writes only at its leader, and a client that keeps reading from the same node is the one that sees a deposed
- * leader's stale state.
+ * leader's stale state. Single operations visit the nodes that would otherwise be spared (coverage.ts).
  *
  * Some guarantees hold only for sticky sessions (Sessions in harness/contract/claim.ts). In that case a process is either
  * bound to the first node that responded, until a redirect ends its session, or it reads only from its home node.

@@ -1,0 +1,105 @@
+/** The load of a campaign's seeds, and the nodes that its rounds ask. */
+import assert from 'node:assert/strict';
+import {
+  campaignFor,
+  campaignOf,
+  withDefaults,
+  type CampaignOptions,
+} from '../../../../harness/campaign/campaign.ts';
+import { planScenario, recordSeed } from '../../../../harness/campaign/trials/scenario.ts';
+import { simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
+import { planTrial, type Campaign } from '../../../../harness/campaign/trials/trialPlan.ts';
+import { fieldsOf } from '../../../../harness/base/json.ts';
+import type { RunConfig } from '../../../../harness/contract/config.ts';
+import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
+import { roundEvents } from '../../../../harness/contract/round.ts';
+import type { System } from '../../../../harness/contract/system.ts';
+import { maelstromTarget } from '../../../../harness/targets/maelstrom/target.ts';
+
+function raft(options: Partial<CampaignOptions>): Campaign {
+  return campaignOf(withDefaults({ model: 'raft', profile: 'partition@3', ...options }));
+}
+
+function configsOf(campaign: Campaign<System>, seeds = 30): readonly RunConfig[] {
+  return Array.from({ length: seeds }, (_, seed) => planTrial(campaign, seed).config);
+}
+
+function valuesOf(campaign: Campaign<System>, field: 'rate' | 'concurrency'): readonly number[] {
+  return [...new Set(configsOf(campaign).map((config) => Number(config[field])))].sort((a, b) => a - b);
+}
+
+describe('the load of a campaign', () => {
+  it('varies between seeds, from revision 3 on', () => {
+    assert.deepEqual(valuesOf(raft({}), 'rate'), [23, 45, 180]);
+    assert.deepEqual(valuesOf(raft({}), 'concurrency'), [3, 6, 12]);
+    assert.deepEqual(valuesOf(raft({ profile: 'partition@2' }), 'rate'), [45]);
+    assert.deepEqual(valuesOf(raft({ profile: 'partition@2' }), 'concurrency'), [6]);
+  });
+
+  it('keeps what the user has set', () => {
+    assert.deepEqual(valuesOf(raft({ rate: 70 }), 'rate'), [70]);
+    assert.deepEqual(valuesOf(raft({ rate: 70 }), 'concurrency'), [3, 6, 12]);
+    assert.deepEqual(valuesOf(raft({ concurrency: 5 }), 'concurrency'), [5]);
+  });
+
+  it('is the usual one on average in short seeds', () => {
+    const rates = configsOf(raft({ timeLimit: 3 }), 100).map(({ rate }) => Number(rate));
+    assert(new Set(rates).size > 1);
+    assert(Math.abs(rates.reduce((sum, rate) => sum + rate) / rates.length - 45) < 3);
+  });
+
+  it('has a client for each node of a Maelstrom program', () => {
+    const flags = withDefaults({ maelstrom: 'true', challenge: '3d' });
+    const target = maelstromTarget('true', { maelstrom: 'true', challenge: '3d' });
+    assert.deepEqual(valuesOf(campaignFor(target, flags), 'concurrency'), [25]);
+  });
+
+  it("is repeated by a seed's scenario, with the same visits to nodes", () => {
+    for (const [seed, options] of [{}, { isSlow: true, workload: 'lock' } as const].entries()) {
+      const campaign = raft({ profile: 'crash@3', timeLimit: 2, ...options });
+      const { plan, scenarioOf } = recordSeed(campaign, seed);
+      const { history } = simulatePlan(plan);
+      const replayed = simulatePlan(planScenario(campaign, scenarioOf(history))).history;
+      // The threads of the final reads are drawn anew.
+      const isEarly = ({ timeNs }: Op): boolean => timeNs < 2e9;
+      assert.deepEqual(replayed.filter(isEarly), history.filter(isEarly));
+    }
+  });
+});
+
+describe('rounds', () => {
+  /** The operations at other nodes than the one that was last seen to lead. */
+  function atFollowers(options: Partial<CampaignOptions>, seed: number) {
+    const { history } = simulatePlan(planTrial(raft({ nodes: 3, ...options }), seed));
+    const leaders = history.filter(({ f }) => f === roundEvents.leader);
+    const lastRound = history.findLast(({ f }) => f === roundEvents.start)!;
+    return operationsOf(history).filter(({ invocation: { index, node } }) => {
+      const leader = leaders.findLast((event) => event.index < index);
+      return index < lastRound.index && leader !== undefined && fieldsOf(leader.value)['node'] !== node;
+    });
+  }
+
+  function servedReads(profile: string): number {
+    const operations = [1, 2].flatMap((seed) => atFollowers({ profile, set: ['reads=follower'] }, seed));
+    return operations.filter(({ completion }) => completion?.f === 'read' && completion.type === 'ok').length;
+  }
+
+  it('read at followers that serve reads', () => {
+    // Revision 2 reads only at deposed leaders.
+    const [before, after] = [servedReads('rounds@2'), servedReads('rounds@3')];
+    assert(after >= 2 * before, `${after} reads instead of ${before}`);
+  });
+
+  it('write at followers, and stop asking those that refuse', () => {
+    const seeds = [1, 2, 3, 4].filter((seed) =>
+      planTrial(raft({ profile: 'rounds@3' }), seed).script?.rounds.some(
+        (round) => round.followerWrites === 1,
+      ),
+    );
+    const updates = (profile: string): number =>
+      atFollowers({ profile, timeLimit: 24 }, seeds[0]!).filter(({ invocation }) => invocation.f !== 'read')
+        .length;
+    const count = updates('rounds@3') - updates('rounds@2');
+    assert(count >= 4 && count <= 12, `${count} more updates in 48 rounds`);
+  });
+});
