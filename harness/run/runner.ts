@@ -16,7 +16,6 @@ import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
 import type { RunObservations } from '../contract/evidence.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
-import { applies } from '../contract/revisions.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { roundEvents } from '../contract/round.ts';
 import { entranceEventOf } from '../checkers/objects/behindProxy.ts';
@@ -47,7 +46,7 @@ import { ResponseFacts } from './responseFacts.ts';
 import { RouteCheck } from './routeCheck.ts';
 import { RunRefusals } from './runRefusals.ts';
 import { checkedLevels, timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
-import { sessionsFor, settlingFor, sparingFor } from './sessions.ts';
+import { randomRunFor, sessionsFor, settlingFor } from './sessions.ts';
 import { StatePolls } from './state/statePolls.ts';
 import { StateWatch } from './state/stateWatch.ts';
 import { type TimerName, RuntimePort } from './runtimePort.ts';
@@ -122,9 +121,8 @@ export class Runner implements Run {
       deduplicates:
         typeof model.deduplicates === 'function' ? model.deduplicates(config.options) : model.deduplicates,
       sessions: sessionsFor(claim, config.guarantee),
-      asksEveryNode: options.lead === undefined && applies('every-node-asked', options.revision),
       converges: this.settling,
-      ...(options.lead === undefined && sparingFor(claim, config.guarantee, options.revision)),
+      ...(options.lead === undefined && randomRunFor(claim, config.guarantee, options.revision)),
       attemptTimeoutMs,
       operationTimeoutMs,
       prng: createPrng(config.seed).fork('run'),

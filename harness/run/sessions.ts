@@ -45,7 +45,7 @@ function checksFinalState(
  * Whether a run leaves keys alone for its final reads, and whether it does so for writes that a failover may undo. A
  * run that forbids stale reads sees a rollback in its ordinary reads, and finds fewer stale reads if its keys change early.
  */
-export function sparingFor(
+function sparingFor(
   claim: Pick<Claim, 'guarantees' | 'writeOrder'> | undefined,
   requested: Guarantee | null,
   revision: number | undefined,
@@ -58,6 +58,15 @@ export function sparingFor(
     sparesKeys: checksFinalState(claim, requested),
     mayRollBack: mayHideLoss && applies('uncovered-rollbacks', revision),
   };
+}
+
+/** What the clients do by themselves unless a script drives the run. */
+export function randomRunFor(
+  claim: Pick<Claim, 'guarantees' | 'writeOrder'> | undefined,
+  requested: Guarantee | null,
+  revision: number | undefined,
+): ReturnType<typeof sparingFor> & { readonly asksEveryNode: boolean } {
+  return { ...sparingFor(claim, requested, revision), asksEveryNode: applies('every-node-asked', revision) };
 }
 
 /** Warns if the claim requires clients to stay on one node but they moved, so the run says nothing about it. */
