@@ -4,12 +4,11 @@
  */
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
-import type { Sessions, ConvergenceTiming } from '../contract/claim.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Json } from '../base/json.ts';
 import type { WireRequest } from '../contract/wire.ts';
-import { Client, routeName, type ClientPort, type ClientResult } from './client.ts';
-import type { RunConfig } from '../contract/config.ts';
+import { Client, routeName, type ClientResult } from './client.ts';
+import type { ClientPoolOptions } from './clientPoolOptions.ts';
 import { foundAnotherValue } from '../contract/operationError.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { exhausted, stagger, type Generator } from '../generator/index.ts';
@@ -17,49 +16,14 @@ import { Interpreter, type Completion, type Dispatch } from '../generator/interp
 import { SparedKeys } from '../generator/sparedKeys.ts';
 import { LatencyWindow } from './latencyWindow.ts';
 import { serviceOf } from './profile.ts';
-import type { RefusalReader } from './refusals.ts';
 import { Routing } from './routing.ts';
 import { SideChoice, type Sides } from './sides.ts';
 import { WaitingWrites } from './waitingWrites.ts';
 import type { RunView } from '../contract/runView.ts';
-import { specOfWorkload, type Workload, type WorkloadOptions } from '../generator/workload.ts';
+import { specOfWorkload, type WorkloadOptions } from '../generator/workload.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { ClusterAction, WireOutcome } from '../contract/runtime.ts';
 import { isObserver, type Action, type ActionKind, type Service } from '../contract/action.ts';
-import type { ApiProfile } from '../contract/apiProfile.ts';
-
-export interface ClientPoolOptions {
-  readonly config: RunConfig;
-  readonly nodes: readonly NodeId[];
-  readonly workload: Workload;
-  readonly profile: ApiProfile;
-  /** Default: the newest. */
-  readonly revision?: number | undefined;
-  readonly deduplicates: boolean;
-  /** Without it, a refusal is an ordinary failure. */
-  readonly refusals?: RefusalReader | undefined;
-  readonly sessions: Sessions;
-  /** Whether the workload's operations are shared out so that every node gets each kind (coverage.ts). */
-  readonly asksEveryNode?: boolean;
-  /** The system's convergence claim, if any. */
-  readonly converges?: ConvergenceTiming | undefined;
-  /** Whether some keys that are written during each fault are then left alone until the final reads. */
-  readonly sparesKeys?: boolean;
-  /** Whether keys are also spared for writes that a failover may undo. */
-  readonly mayRollBack?: boolean;
-  readonly attemptTimeoutMs: number;
-  readonly operationTimeoutMs: number;
-  readonly prng: Prng;
-  readonly record: (op: Op) => void;
-  /** Changes a completion before it is recorded. */
-  readonly amend?: (invocation: Op, completion: Completion, nowNs: number) => Completion;
-  readonly onWrite?: ClientPort['onWrite'];
-  readonly onResponse?: ClientPort['onResponse'];
-  /** Sends a request. Returns the id with which its outcome will be delivered. */
-  readonly send: (node: NodeId, request: WireRequest, timeoutMs: number, process?: number) => number;
-  /** Schedules `onTimer` for a thread. */
-  readonly setTimer: (thread: number, atNs: number | null) => void;
-}
 
 export interface FinalReadOptions {
   /** The nodes to compare, if not those that clients connect to. */
