@@ -59,7 +59,7 @@ async function writersAmong(
 ): Promise<readonly NodeId[]> {
   const writers: NodeId[] = [];
   const open = new Map<NodeId, number>();
-  let failure: unknown;
+  let failure: Error | undefined;
   const write = async (node: NodeId): Promise<void> => {
     open.set(node, performance.now());
     const { outcome } = await prober.write(profile, node, prober.newKey(), prober.newValue());
@@ -71,7 +71,7 @@ async function writersAmong(
     if (writers.length > 0) return Promise.resolve(true);
     for (const node of nodes)
       if (performance.now() - (open.get(node) ?? -Infinity) > retryMs)
-        write(node).catch((error: unknown) => (failure = error));
+        write(node).catch((error: Error) => (failure = error));
     return Promise.resolve(false);
   });
   return [...writers];

@@ -48,9 +48,9 @@ describe('the takeover that init measures', () => {
     const run = 'node node.cjs splits refuse {id} {port} {peerPorts}';
     const { code, stdout } = await runCommand(['init', folder(), '--run', run, '--in-memory']);
     assert.equal(code, 0, stdout);
-    const { options, pace, api } = JSON.parse(readFileSync(join(folder(), 'submission.json'), 'utf8'));
-    assert.equal(options.failover, 'highest-log');
-    assert.ok(pace.failoverSeconds >= 8, JSON.stringify(pace));
-    assert.equal(api.writes, undefined);
+    const text = readFileSync(join(folder(), 'submission.json'), 'utf8');
+    assert.match(text, /"failover": "highest-log"/);
+    assert.match(text, /"failoverSeconds": (8|9|\d\d)\b/);
+    assert.doesNotMatch(text, /"writes"/);
   });
 });
