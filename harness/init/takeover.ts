@@ -7,6 +7,7 @@ import { absenceLimits } from '../faults/heldFault.ts';
 import { linksOf } from '../run/progress/missedWrite.ts';
 import type { RunningCluster } from '../targets/systemUnderTest.ts';
 import type { Prober } from './prober.ts';
+import { hasTraffic } from './spread.ts';
 
 export interface Serving {
   readonly cluster: RunningCluster;
@@ -23,6 +24,8 @@ const retryMs = 500;
 
 /** Stops at the first node without which the others do not serve. Undefined if the cluster did not serve to begin with. */
 export async function measureTakeover(serving: Serving): Promise<Takeover | undefined> {
+  // Without traffic on the links, a cut would separate nothing.
+  if (serving.nodes.length < 2 || !(await hasTraffic(serving.cluster))) return undefined;
   const writers = await writersAmong(serving, serving.prober.entrances, returnMs);
   if (writers.length === 0) return undefined;
   // A sole writer goes first, so that its successor has a turn too.

@@ -72,13 +72,8 @@ export async function tryProgram(
     const writes: Probe[] = [];
     for (const node of prober.entrances)
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
-    const isLinked = await hasTraffic(cluster);
     const unserved = isAdapted ? {} : await search.unserved(mapping);
-    // Without traffic on the links, a cut would separate nothing.
-    const mayCut = cuts && isLinked && nodes.length > 1 && spread.behind.length === 0;
-    const takeover = mayCut
-      ? await measureTakeover({ cluster, prober, nodes, profile: mapping.profile })
-      : undefined;
+    const mayCut = cuts && spread.behind.length === 0;
     return {
       kind: 'mapped',
       api: isAdapted ? { ...(mapping.api.values && { values: mapping.api.values }) } : mapping.api,
@@ -92,9 +87,11 @@ export async function tryProgram(
       ),
       writers: writes.filter(({ outcome }) => outcome.kind === 'ok').map(({ node }) => nodeNumber(node)),
       refusesClearly: writes.every(({ outcome }) => outcome.kind !== 'unclear'),
-      hasTraffic: isLinked,
+      hasTraffic: await hasTraffic(cluster),
       unserved,
-      takeover,
+      ...(mayCut && {
+        takeover: await measureTakeover({ cluster, prober, nodes, profile: mapping.profile }),
+      }),
       losesData: false,
       ...(kills &&
         (await tryRestart({ cluster, prober, config, readyMs }, mapping.profile, written, spread))),

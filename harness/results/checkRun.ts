@@ -25,7 +25,7 @@ import { gaveUpWarnings } from './checked.ts';
 import { claimCheckers, type ClaimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
-import { faultEventsIn } from '../contract/faultEvent.ts';
+import { faultEventsIn, type FaultEvent } from '../contract/faultEvent.ts';
 import { diskAssumptions } from './evidence/disks.ts';
 import { withoutHiddenConvergence } from './hiddenReplicas.ts';
 import { failoverReport, takeoverAdvice } from './evidence/failover.ts';
@@ -100,21 +100,25 @@ function questionOf(input: CheckRunInput): Question {
   return { ...question, history: history.readAs({ ...history.reading, writesLackContext: true }) };
 }
 
-export function judgeHistory(input: CheckRunInput): Judgement {
-  const {
-    config,
-    claim,
-    workload,
-    budget,
-    isBrief = false,
-    depth = isBrief ? briefDepth : fullDepth,
-  } = input;
-  const { history, spec, plan: asked } = questionOf(input);
+/** Runs the checks, and takes back what the run's evidence does not support. */
+function outcomeOf(
+  input: CheckRunInput,
+  { history, spec, plan: asked }: Question,
+  events: readonly FaultEvent[],
+): { readonly plan: PlanWithEvidence; readonly outcome: CheckOutcome } {
+  const { config, budget, isBrief = false, depth = isBrief ? briefDepth : fullDepth } = input;
   const required = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
-  const { plan, outcome: checked } = checkDoubtingReplies(input, history, required, { ...depth, budget });
+  const { plan, outcome } = checkDoubtingReplies(input, history, required, { ...depth, budget });
+  const found = withoutHiddenConvergence(outcome, events, config);
+  return { plan, outcome: { ...found, checkers: withOptOuts(found.checkers, { history, config, isBrief }) } };
+}
+
+export function judgeHistory(input: CheckRunInput): Judgement {
+  const { config, claim, workload, isBrief = false } = input;
+  const question = questionOf(input);
+  const { history, spec } = question;
   const events = faultEventsIn(input.history);
-  const found = withoutHiddenConvergence(checked, events, config);
-  const outcome = { ...found, checkers: withOptOuts(found.checkers, { history, config, isBrief }) };
+  const { plan, outcome } = outcomeOf(input, question, events);
   const { valid, levels, deciding, gaveUp = [] } = outcome;
   const checkers = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
