@@ -12,3 +12,13 @@ export type Absence = {
   /** Clients write only at the absent node, so the others had no write to acknowledge. */
   readonly isUnasked?: true;
 };
+
+/** In milliseconds. */
+export const absenceLimits = {
+  /** How long a node stays away at most. */
+  usualMs: 30_000,
+  /** The same where the others are not expected to serve. It outlasts an ordinary timeout. */
+  shortMs: 3000,
+  /** How long it gets at most to find its place again. */
+  returnMs: 10_000,
+} as const;

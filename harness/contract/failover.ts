@@ -1,5 +1,4 @@
 /** What a run or a campaign shows about the replacement of its leader. */
-import type { RunConfig } from './config.ts';
 
 /**
  * Whether a pass needs a failover. It does not if the system claims none, if the user gave the schedule or the time limit, or
@@ -47,14 +46,4 @@ export interface FailoverReport {
   readonly servedWithinMs?: number;
   /** For `kept`: how long the node was away, if not `holdLimitSeconds`. */
   readonly awaySeconds?: number;
-}
-
-/** Whether a program's leader counts as fixed only by the default of its model, about which its manifest says nothing. */
-export function isTakeoverUnstated({
-  submission,
-  nodes,
-  options,
-}: Pick<RunConfig, 'submission' | 'nodes' | 'options'>): boolean {
-  if (submission === undefined || nodes < 2) return false;
-  return options['failover'] === 'none' && submission.manifest.options?.['failover'] === undefined;
 }

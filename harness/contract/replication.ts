@@ -73,6 +73,16 @@ export function replicationOf(
   return { leadership, mayFailOver, catchesUp };
 }
 
+/** Whether a program's leader counts as fixed only by the default of its model, about which its manifest says nothing. */
+export function isTakeoverUnstated({
+  submission,
+  nodes,
+  options,
+}: Pick<RunConfig, 'submission' | 'nodes' | 'options'>): boolean {
+  if (submission === undefined || nodes < 2) return false;
+  return options['failover'] === 'none' && submission.manifest.options?.['failover'] === undefined;
+}
+
 /**
  * Undefined if the group must serve while its members reach each other and the proxies, and no other node. The default
  * group is the whole cluster.

@@ -1,14 +1,21 @@
 /** Decides whether a pass needs a failover, and plans the held faults that bring one about. */
+import { absenceLimits } from '../contract/absence.ts';
 import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
-import { isTakeoverUnstated, holdLimitSeconds, type FailoverDemand } from '../contract/failover.ts';
+import { holdLimitSeconds, type FailoverDemand } from '../contract/failover.ts';
 import { paceOf } from '../contract/pace.ts';
-import { replicationOf, whyNoProgress, type Claimant, type Replication } from '../contract/replication.ts';
+import {
+  isTakeoverUnstated,
+  replicationOf,
+  whyNoProgress,
+  type Claimant,
+  type Replication,
+} from '../contract/replication.ts';
 import { applies } from '../contract/revisions.ts';
 import { rosterOf } from '../contract/roster.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { System } from '../contract/system.ts';
 import { splitFaults } from '../faults/briefFaults.ts';
-import { absenceEntries, absenceLimits, heldEntries, leaderRemovals } from '../faults/heldFault.ts';
+import { absenceEntries, heldEntries, leaderRemovals } from '../faults/heldFault.ts';
 
 export interface FailoverTiming {
   /** Whether the user gave the schedule or the time limit. */

@@ -24,18 +24,6 @@ const removals: readonly DeclaredFault[] = [
   { fault: 'disk', params: { target: 'leader', damage: 'cut' } },
 ];
 
-/** In milliseconds. */
-export const absenceLimits = {
-  /** How long a node stays away at most. */
-  usualMs: 30_000,
-  /** The same where the others are not expected to serve. It outlasts an ordinary timeout. */
-  shortMs: 3000,
-  /** How long it gets at most to find its place again. */
-  returnMs: 10_000,
-  /** Longer than a whole turn can be. The turn ends the wait. */
-  waitingMs: ({ durationMs }: ScheduleEntry): number => 2 * durationMs + 60_000,
-} as const;
-
 type Parameterised = Pick<ScheduleEntry, 'params'>;
 
 export function isHeld(entry: Parameterised): boolean {

@@ -1,9 +1,9 @@
 /** Finds out whether the other nodes serve without each one, and how soon. It cuts off each node in turn, as a run does. */
 import { nodeNumber, type NodeId } from '../base/ids.ts';
+import { absenceLimits } from '../contract/absence.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Takeover } from '../contract/initTrial.ts';
 import { openLink, type LinkRule } from '../contract/runtime.ts';
-import { absenceLimits } from '../faults/heldFault.ts';
 import { linksOf } from '../run/progress/missedWrite.ts';
 import type { RunningCluster } from '../targets/systemUnderTest.ts';
 import type { Prober } from './prober.ts';

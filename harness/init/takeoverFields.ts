@@ -1,9 +1,9 @@
 /** Turns a measured takeover into the fields of the manifest that state it. Pure. */
+import { absenceLimits } from '../contract/absence.ts';
 import type { Mapped } from '../contract/initTrial.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { ordinaryPace, paceSecondsMax } from '../contract/pace.ts';
 import type { Manifest } from '../contract/submission.ts';
-import { absenceLimits } from '../faults/heldFault.ts';
 import { nodesDefault } from '../targets/submission/asModel.ts';
 import type { Draft } from './draft.ts';
 

@@ -50,12 +50,9 @@ export async function tryProgram(
       const isLost = sample !== undefined && (await losesData(cluster, prober, sample, readyMs));
       return { kind: 'restarted', losesData: isLost };
     }
-    const [first] = prober.entrances as [NodeId];
-    const { response } = await prober.read(profile, first, prober.newKey());
-    const isAdapted = profile.isTranslated === true;
-    const isMisunderstood = response.kind !== 'answer' && !isAdapted && profile.isOwnProto !== true;
-    if (isMisunderstood && (await protocolAt(cluster.endpoint(first))) === 'grpc')
+    if (await speaksOnlyGrpc(prober, cluster, profile))
       return { kind: 'unmapped', speaksGrpc: true, exchanges: [] };
+    const isAdapted = profile.isTranslated === true;
     const unfinished: BuiltInApi[] = [];
     for (const api of isAdapted ? [] : builtIns) {
       const support = await supportOf(prober, api, joinMs);
@@ -100,6 +97,19 @@ export async function tryProgram(
     client.close();
     await system.close();
   }
+}
+
+/** Whether a read gets no answer because the program speaks gRPC, which the profile does not expect. */
+async function speaksOnlyGrpc(
+  prober: Prober,
+  cluster: RunningCluster,
+  profile: ApiProfile,
+): Promise<boolean> {
+  const [first] = prober.entrances as [NodeId];
+  const { response } = await prober.read(profile, first, prober.newKey());
+  if (response.kind === 'answer' || profile.isTranslated === true || profile.isOwnProto === true)
+    return false;
+  return (await protocolAt(cluster.endpoint(first))) === 'grpc';
 }
 
 interface Running {

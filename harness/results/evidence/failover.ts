@@ -1,7 +1,6 @@
 /** The evidence that a leader was replaced, or was away for so long that it never would be. */
 import type { Absence } from '../../contract/absence.ts';
 import {
-  isTakeoverUnstated,
   holdLimitSeconds,
   untestedReasons,
   type FailoverReport,
@@ -10,6 +9,7 @@ import {
 import type { FaultEvent, HoldOutcome } from '../../contract/faultEvent.ts';
 import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { ordinaryPace, paceOf, paceSecondsMax } from '../../contract/pace.ts';
+import { isTakeoverUnstated } from '../../contract/replication.ts';
 import type { Gap, Sighting } from '../../contract/results.ts';
 import { isHeld } from '../../faults/heldFault.ts';
 import type { RunFacts, RunScene } from './scene.ts';

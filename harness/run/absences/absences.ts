@@ -9,7 +9,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import { createPrng } from '../../base/prng.ts';
 import { waitingWritesMax } from '../../client/waitingWrites.ts';
-import { absenceEvent, type Absence } from '../../contract/absence.ts';
+import { absenceEvent, absenceLimits, type Absence } from '../../contract/absence.ts';
 import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
@@ -18,7 +18,7 @@ import { replicationOf } from '../../contract/replication.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
-import { absenceLimits, isOfAbsences } from '../../faults/heldFault.ts';
+import { isOfAbsences } from '../../faults/heldFault.ts';
 import { writesIn } from '../../generator/writes.ts';
 import type { DirectedRun } from '../director.ts';
 import { FaultSteps, type StartedFault } from '../faultSteps.ts';
@@ -124,7 +124,7 @@ export class Absences {
       if (restsLeft-- > 0) stage.restKeys();
     };
     // A write that is sent while the fault starts has to wait too.
-    clients.startWaiting(node, absenceLimits.waitingMs(entry), restKeys);
+    clients.startWaiting(node, entry.durationMs + turnOverheadMs, restKeys);
     const away = yield* stage.start([entry.fault], { nodes: [node] });
     if (away === undefined || this.hasFaultFailed) {
       clients.endWaiting(port.nowNs);

@@ -74,7 +74,10 @@ describe('ordeal init with a compose file', () => {
     const { code, stderr } = await runCommand(['init', folder()]);
     assert.equal(code, 0, stderr);
     const { model, options, durable, api } = JSON.parse(read('submission.json')) as Manifest;
-    assert.deepEqual([model, options, durable], ['leader-follower', { reads: 'any' }, false]);
+    assert.deepEqual(
+      [model, options, durable],
+      ['leader-follower', { reads: 'any', failover: 'none' }, false],
+    );
     assert.match(JSON.stringify(api), /"writes":"leader".*"write":\{"method":"PUT","path":"\/kv\/\{key\}"/);
     assert.deepEqual(readdirSync(folder()).sort(), [
       'Dockerfile',
