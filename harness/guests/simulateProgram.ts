@@ -372,18 +372,7 @@ function clusterOf(
   return {
     network,
     applied: actions.applied,
-    perform(list, done, damaged) {
-      if (afterSend) afterSend.openBatches++;
-      const onDone = (problems: readonly string[]): void => {
-        if (afterSend) afterSend.openBatches--;
-        for (const action of list) if (action.kind === 'start') sampler?.soon(action.node);
-        done(problems);
-      };
-      const strike = (): void => actions.perform(list, onDone, damaged);
-      const mayWait = applies('broken-files', revision) && afterSend?.isStriking !== true;
-      if (mayWait) timePowerLoss(list, processes, { scheduler, prng }, strike);
-      else strike();
-    },
+    perform: performOf(actions, processes, { scheduler, prng, revision, sampler, afterSend }),
     ask,
     startAll(start) {
       const ready = (): void => {
@@ -394,6 +383,31 @@ function clusterOf(
       };
       startFrom(0, () => (client ? client.start(() => awaitWrite(ready)) : awaitWrite(ready)));
     },
+  };
+}
+
+interface PerformParts
+  extends Pick<Simulation, 'scheduler'>, Pick<RunSetup, 'prng'>, Pick<StartPlan, 'sampler'> {
+  readonly revision: Personality['revision'];
+  readonly afterSend: PowerLossAfterSend | undefined;
+}
+
+function performOf(
+  actions: ClusterActions,
+  processes: readonly VirtualProcess[],
+  { scheduler, prng, revision, sampler, afterSend }: PerformParts,
+): VirtualCluster['perform'] {
+  return (list, done, damaged) => {
+    if (afterSend) afterSend.openBatches++;
+    const onDone = (problems: readonly string[]): void => {
+      if (afterSend) afterSend.openBatches--;
+      for (const action of list) if (action.kind === 'start') sampler?.soon(action.node);
+      done(problems);
+    };
+    const strike = (): void => actions.perform(list, onDone, damaged);
+    const mayWait = applies('broken-files', revision) && afterSend?.isStriking !== true;
+    if (mayWait) timePowerLoss(list, processes, { scheduler, prng }, strike);
+    else strike();
   };
 }
 

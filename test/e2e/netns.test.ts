@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { message } from '../../harness/contract/messages/index.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Manifest } from '../../harness/contract/submission.ts';
 import type { Results } from '../../harness/contract/results.ts';
@@ -44,7 +45,7 @@ describe('a run in network namespaces', () => {
     assert.match(results.repro, / --network netns --sandbox /);
     assert.ok((results.faults['partition']?.injected ?? 0) > 0);
     // In particular, no warning that the partitions affected no messages.
-    assert.deepEqual(results.warnings, []);
+    assert.deepEqual(results.warnings, [message('syncs-untested').text]);
     const config = JSON.parse(readFileSync(join(folder(), 'latest', 'config.json'), 'utf8')) as RunConfig;
     assert.equal(config.network, 'netns');
   });

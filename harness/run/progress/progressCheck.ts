@@ -124,10 +124,10 @@ export class ProgressCheck {
     const { postponed } = this;
     const { requests, port } = this.options;
     if (postponed === undefined || postponed.triesLeft === 0) return;
-    const { request, timeoutMs, isAccepted } = postponed.write;
+    const { request, timeoutMs } = postponed.write;
     const onOutcome = (outcome: WireOutcome): void => {
       postponed.triesLeft = Math.max(0, postponed.triesLeft - 1);
-      this.hasServed ||= isAccepted(outcome);
+      this.hasServed ||= postponed.write.isAccepted(outcome);
     };
     requests.request({ purpose: 'first write', node, request, timeoutMs, onOutcome }, port.nowNs);
   }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { chmodSync, copyFileSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { message } from '../../../../harness/contract/messages/index.ts';
 import { isGroupGone, within } from '../../../../harness/runtime/process/supervisor/processGroup.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
@@ -99,7 +100,8 @@ describe('a run of a submission', () => {
       needs(this, [...missingForFaketime(), ...missingProgram('python3')]);
       const clocks = ['--faults', 'clock', '--fault-interval', '1', '--time-limit', '4'];
       const results = await assertValid('quorum-python', ...clocks, '--seed', '1');
-      assert.deepEqual([results.faults['clock']?.effective, results.warnings], [true, []]);
+      assert.equal(results.faults['clock']?.effective, true);
+      assert.deepEqual(results.warnings, [message('syncs-untested').text]);
       const source = join(examples, 'quorum-python');
       const manifest = JSON.parse(readFileSync(join(source, 'submission.json'), 'utf8')) as Manifest;
       const mistaken = { ...manifest, run: [...manifest.run, '--mistake', 'clock'] };
