@@ -2,8 +2,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { openProgram } from '../../../harness/campaign/programCampaign.ts';
 import { simulate } from '../../../harness/campaign/simulate.ts';
 import { readScenario } from '../../../harness/campaign/stored/scenarioFile.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
+import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import { isAfterSend } from '../../../harness/faults/triggered.ts';
 import { runCommand } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
@@ -17,9 +20,23 @@ function campaign(fields: object, flags: object): ReturnType<typeof simulate> {
 describe('a follower that never recovers from missing the very first write', function () {
   this.timeout(120_000);
   const mistake = { env: { MISTAKE: 'starts-anywhere' } };
-  const range = { seed: 15, seeds: 2, rate: undefined };
+
+  /** It saves running the seeds before. */
+  async function firstSeedThatOpensWithCut(): Promise<number> {
+    const { campaign: planned } = await openProgram({
+      submission,
+      set: [],
+      timeLimit: 10,
+      hasDefaultTimeLimit: true,
+    });
+    const isOpeningCut = ({ fault, params }: ScheduleEntry): boolean =>
+      fault === 'partition' && params['beforeFirstWrite'] === true;
+    const seeds = Array.from({ length: 30 }, (_, at) => at + 1);
+    return seeds.find((seed) => planTrial(planned, seed).config.schedule.some(isOpeningCut)) ?? assert.fail();
+  }
 
   it('is found by a default campaign, in which the correct store passes', async () => {
+    const range = { seed: await firstSeedThatOpensWithCut(), seeds: 1, rate: undefined };
     const { failures } = await campaign(mistake, range);
     assert.equal(failures[0]?.kind, 'convergence');
     assert.match(failures[0].repro, /@3/);
