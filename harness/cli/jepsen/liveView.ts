@@ -16,6 +16,7 @@ import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Phase, RunView } from '../../contract/runView.ts';
 import { situationEvents } from '../../contract/situation.ts';
 import { describeFault } from '../../faults/faultReports.ts';
+import { isOfAbsences } from '../../faults/heldFault.ts';
 import { isOfSituation } from '../../faults/situationEntries.ts';
 import { situationTitle } from '../../../reports/data/situations.ts';
 import { visible } from '../../../reports/data/text.ts';
@@ -135,7 +136,7 @@ export class LiveView {
     else if (this.turn.length > 0) this.turn.push(op);
     const event = decodeFaultEvent(op);
     if (op.f === situationEvents.ended) this.endTurn(op.timeNs / 1e6);
-    else if (event.kind === 'absence') this.event(op.timeNs / 1e6, absenceText(event, this.language));
+    else if (event.kind === 'absence') this.tell(op.timeNs / 1e6, absenceText(event, this.language));
     else if (this.isShown(op))
       this.event(op.timeNs / 1e6, describeNemesisEvent(localized(op, this.language), this.language));
   }
@@ -179,15 +180,20 @@ export class LiveView {
     return this.config.schedule.some((entry) => entry.id === event.entry && !isOfSituation(entry));
   }
 
-  /** After the time limit, a held fault may go on for a minute, and no situation's line tells of it. */
+  /** After the time limit, each absence has a line too. A fault that is held on the leader alone has none. */
   private isAmidSituations(elapsedMs: number): boolean {
-    return this.hasSituations && elapsedMs < this.config.timeLimitSeconds * 1000;
+    const { schedule, timeLimitSeconds } = this.config;
+    return this.hasSituations && (elapsedMs < timeLimitSeconds * 1000 || schedule.some(isOfAbsences));
   }
 
   private endTurn(elapsedMs: number): void {
     const story = turnsOf(this.turn, this.config, this.language)[0]?.story;
     this.turn = [];
-    if (story === undefined) return;
+    if (story !== undefined) this.tell(elapsedMs, story);
+  }
+
+  /** Writes a line that stays, and that stands for the events since the previous one. */
+  private tell(elapsedMs: number, story: string): void {
     this.progressMs = elapsedMs;
     this.events.length = 0;
     if (this.isTerminal && this.running) this.replaceBlock([]);

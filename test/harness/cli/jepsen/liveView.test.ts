@@ -196,6 +196,17 @@ describe('the live view without a terminal', () => {
     ]);
   });
 
+  it('says what the others did without each node', () => {
+    const output = outputOf(new FakeStream(false), (live) => {
+      live.onRecord({ ...start, f: 'absence', value: { node: 'n1', awayMs: 3000, servedMs: 2500 } });
+      live.onRecord({ ...start, f: 'absence', value: { node: 'n2', awayMs: 30_000, servedMs: null } });
+    });
+    assert.match(
+      output,
+      /without n1, the others accepted a write after 2\.5 s\n.*without n2, no write was accepted in 30 s/,
+    );
+  });
+
   it('writes a progress line every five seconds, with the rate of the last two', () => {
     const text = outputOf(new FakeStream(false), (live) => {
       for (let at = 0; at <= 11_000; at += 100) live.onView(viewAt(at));
