@@ -67,6 +67,8 @@ const since = {
   'uncovered-rollbacks': 3,
   /** A workload's edge cases are played after the final reads (run/edgeCases.ts). */
   'edge-cases': 3,
+  /** A search lays faults over its scripts, from start-up on (directed/search/overlaidEpisode.ts). */
+  'overlaid-faults': 3,
   /** Some timed seeds of a submission have a fault before the first write, or skewed clocks (engine/addedFaults.ts). */
   'added-faults': 3,
   /** Every node gets every kind of operation, also while it is cut off and after a restart (client/coverage.ts). */

@@ -65,6 +65,8 @@ export interface ItemPromise extends StatedPromise {
 
 /** All that a search needs. Its runs do not depend on `promises`, so a command that repeats one needs only those that broke. */
 export interface Statement extends Conditions {
+  /** The directed tests whose operations runs may play. */
+  readonly tests?: readonly string[];
   /** The deadlines after which the nodes' copies are read, in seconds. */
   readonly deadlines: readonly number[];
   /** How long a client waits for a response, and how long it retries, in seconds. */

@@ -1,7 +1,6 @@
 /** `--test NAME`: plans a run that a directed test drives, instead of random operations and faults. */
 import { functionNamed } from '../contract/functionName.ts';
 import { message } from '../contract/messages/index.ts';
-import { searchName } from '../contract/statement.ts';
 import type { System } from '../contract/system.ts';
 import { choose } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
@@ -34,7 +33,6 @@ export function planDirected<Model extends System>(
     if (flag !== undefined) throw new UsageError(message('function.needs-no-flag', { flag }));
     return planRun(target, { ...settings, test: name }, runtime);
   }
-  if (name === searchName) throw new UsageError(message('promise.no-statement'));
   const test = choose('directed test', namedTests, name);
   const level = test.level === 'none' ? undefined : test.level;
   const { nodesMin = nodesMinDefault } = test;

@@ -6,6 +6,7 @@ import { message } from '../contract/messages/index.ts';
 import type { Manifest } from '../contract/submission.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
+import { searchName } from '../contract/statement.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { openTarget } from '../targets/index.ts';
 import { withOpeningFault, withSkewedClocks } from './addedFaults.ts';
@@ -13,12 +14,14 @@ import { planDirected } from './directedPlan.ts';
 import { isInjectable } from './faultChoice.ts';
 import { requireFunction } from './functionPlan.ts';
 import { planRun, type Plan } from './plan.ts';
+import { planRealSearch } from './searchPlan.ts';
 
 /** Starts nothing. Throws UsageError. */
 export async function planTest(settings: RunSettings): Promise<Plan> {
   requirePosix(message('machine.real-test'));
   await requireFunction(settings);
   const target = await openTarget(settings);
+  if (settings.test === searchName) return planRealSearch(target);
   if (settings.test !== undefined) return planDirected(target, settings.test);
   return withAddedFaults(planRun(target, { ...target.settings, prefersSituations: true }));
 }

@@ -13,8 +13,9 @@ import { passesQuorumSizes } from '../contract/submission.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { noClaim } from '../directed/directedRun.ts';
 import { nodesMinDefault } from '../directed/directedTest.ts';
-import type { SearchAction } from '../directed/search/actions.ts';
-import { drawRun } from '../directed/search/drawRun.ts';
+import { beginsAtStartUp, type SearchAction } from '../directed/search/actions.ts';
+import type { Layout } from '../directed/search/drawFaults.ts';
+import { drawOverlappingRun, drawRun } from '../directed/search/drawRun.ts';
 import { SearchDirector } from '../directed/search/searchDirector.ts';
 import type { Workload } from '../generator/workload.ts';
 import { Runner } from '../run/runner.ts';
@@ -25,21 +26,46 @@ import type { PlanSettings } from './planner.ts';
 
 /** Far longer than any run takes. It only stops one that hangs. */
 const timeLimitSeconds = 3600;
+/** A real run takes a second or two. That of a slow program ends early, and is judged as far as it got. */
+const realSecondsMax = 10;
 
 export interface SearchPlan<Model extends System> extends Plan<Model> {
   readonly actions: readonly SearchAction[];
 }
 
-/** `stored` replaces the actions that the seed draws. Throws UsageError. */
+/** Where the actions of a simulated run come from. */
+export interface SearchSource {
+  /** They replace those that the seed draws. */
+  readonly actions?: readonly SearchAction[] | undefined;
+  /** See contract/revisions.ts. Default: the newest. */
+  readonly revision?: number | undefined;
+}
+
+/** Throws UsageError. */
 export function planSearch<Model extends System>(
   target: SystemUnderTest<Model>,
-  runtime?: RuntimeAbilities,
-  stored?: readonly SearchAction[],
+  runtime: RuntimeAbilities,
+  { actions, revision }: SearchSource,
 ): SearchPlan<Model> {
+  return planActions(target, runtime, (...drawn) => actions ?? drawRun(...drawn, revision));
+}
+
+/** For real processes: overlapping clients, and no faults. Throws UsageError. */
+export function planRealSearch<Model extends System>(target: SystemUnderTest<Model>): SearchPlan<Model> {
+  return planActions(target, undefined, drawOverlappingRun);
+}
+
+/** Without a `runtime`, the run is on real processes. */
+function planActions<Model extends System>(
+  target: SystemUnderTest<Model>,
+  runtime: RuntimeAbilities | undefined,
+  draw: (statement: Statement, layout: Layout, seed: number) => readonly SearchAction[],
+): SearchPlan<Model> {
+  const timeLimit = runtime === undefined ? realSecondsMax : timeLimitSeconds;
   const { seed = 1, set = [] } = target.settings;
-  const common = { ...target.settings, seed, test: searchName, rate: 0, timeLimit: timeLimitSeconds };
+  const common = { ...target.settings, seed, test: searchName, rate: 0, timeLimit };
   const { config } = planRun(target, { ...common, directed: { name: searchName, faults: [] } }, runtime);
-  const statement = statementIn(config);
+  const statement = { ...statementIn(config), ...(runtime === undefined && { faults: [] }) };
   const { data, overlap = 1, faults = [] } = statement;
   const drawn = optionsFor(seed, statement, config);
   const settings: PlanSettings = {
@@ -61,7 +87,7 @@ export function planSearch<Model extends System>(
   const { entrances } = rosterOf(plan.model, plan.config.options, plan.config.nodes);
   const nodes = cluster.members.map((_, at) => at + 1);
   const proxy = cluster.members.includes(entrances[0]!) ? undefined : nodes.length + 1;
-  const actions = stored ?? drawRun(statement, { nodes, proxy }, seed);
+  const actions = draw(statement, { nodes, proxy }, seed);
   return {
     ...plan,
     actions,
@@ -70,7 +96,9 @@ export function planSearch<Model extends System>(
       new Runner({
         ...options,
         model: { ...options.model, deduplicates: false, claim: () => noClaim },
-        lead: (run) => new SearchDirector(actions, statement, cluster, run),
+        skipsFirstWrite: beginsAtStartUp(actions),
+        lead: (run) =>
+          new SearchDirector({ actions, isReal: runtime === undefined }, statement, cluster, run),
       }),
   };
 }

@@ -24,6 +24,7 @@ export interface FirstWriteOptions {
   readonly model: { readonly leaderless?: boolean };
   /** A program gets as long to recover as to start. */
   readonly timings: { readonly recoveryTimeoutMs: number };
+  readonly skipsFirstWrite?: boolean | undefined;
 }
 
 /** A first write may have to open connections between the nodes. */
@@ -33,6 +34,7 @@ const pauseMs = 100;
 /** Undefined if the run starts at once. */
 export function firstWriteOf(options: FirstWriteOptions): FirstWrite | undefined {
   const { config, profile, entrances, model, timings } = options;
+  if (options.skipsFirstWrite === true) return undefined;
   // A write would advance one node's logical clock, and directed tests of leaderless stores rely on ties.
   if (config.submission === undefined || (model.leaderless === true && config.test !== undefined))
     return undefined;

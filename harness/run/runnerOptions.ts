@@ -45,6 +45,8 @@ export interface RunnerOptions {
   readonly sampling?: 'polled' | 'reported';
   /** Drives the run until healing, in place of the workload's generator and the schedule. */
   readonly lead?: (run: DirectedRun) => Director;
+  /** The run starts as soon as the nodes listen, so that faults can come before any write (firstWrite.ts). */
+  readonly skipsFirstWrite?: boolean | undefined;
   /** Whether every node has to catch up at the end, if the claim promises that. */
   readonly awaitsCatchUp?: boolean | undefined;
   /** Whether the workload's edge cases follow the final reads. Never in a graded run: no rubric's statement defines them. */

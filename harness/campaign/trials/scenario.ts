@@ -169,7 +169,10 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
   // A directed test is its own script.
   if (campaign.test !== undefined) {
     const settings: PlanSettings = { ...target.settings, ignoresRegions };
-    const plan = planTest({ ...target, settings }, campaign.test, seed, scenario.actions);
+    const plan = planTest({ ...target, settings }, campaign.test, seed, {
+      actions: scenario.actions,
+      revision,
+    });
     return timing === 0 ? plan : { ...plan, prng: plan.prng.fork(`timing-${timing}`) };
   }
   const timeLimit = scenario.timeLimitMs / 1000;

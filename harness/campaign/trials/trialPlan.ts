@@ -15,7 +15,7 @@ import {
   withSkewedClocks,
   withTimedPowerLosses,
 } from '../../engine/addedFaults.ts';
-import { planSearch } from '../../engine/searchPlan.ts';
+import { planSearch, type SearchSource } from '../../engine/searchPlan.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { simRuntime } from '../../simulator/abilities.ts';
 import type { HostFlaw } from '../../simulator/flaws.ts';
@@ -131,7 +131,8 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
 }
 
 function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
-  if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
+  if (campaign.test !== undefined)
+    return planTest(campaign.target, campaign.test, seed, { revision: campaign.revision });
   const profile = profileOf(campaign, seed);
   if (profile === roundsProfile) return withPowerLosses(planRounds(campaign, seed));
   if (profile === syncsProfile) return withSlowSyncs(withPowerLosses(planRounds(campaign, seed)), campaign);
@@ -363,11 +364,11 @@ export function planTest<Model extends System>(
   target: SystemUnderTest<Model>,
   test: string,
   seed: number,
-  actions?: readonly SearchAction[],
+  source: SearchSource = {},
 ): TrialPlan<Model> {
   const seeded = { ...target, settings: { ...target.settings, seed } };
   const isSearch = test === searchName;
-  const plan = isSearch ? planSearch(seeded, simRuntime, actions) : planDirected(seeded, test, simRuntime);
+  const plan = isSearch ? planSearch(seeded, simRuntime, source) : planDirected(seeded, test, simRuntime);
   const preempts = isSearch && createPrng(`preemption/${seed}`).chance(preemptingShare);
   const { latency } = plan.config;
   const network = {

@@ -4,7 +4,7 @@ import type { Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import type { Conditions, StatedPromise } from '../../contract/statement.ts';
 import { FaultTimeline } from './faultTimeline.ts';
-import { requestsIn, type Request } from './record.ts';
+import { requestsIn, searchEvents, type Request } from './record.ts';
 import { causalOrder, orderInTime, type WriteOrder } from './writeOrder.ts';
 
 export interface Cluster {
@@ -32,6 +32,8 @@ export class Facts {
   readonly faults: FaultTimeline;
   readonly members: readonly string[];
   readonly data: NonNullable<Conditions['data']>;
+  /** When the cluster had first accepted an update, in milliseconds. Infinity if it never has. */
+  readonly servingMs: number;
   private readonly options: OptionValues;
   /** By key. */
   private readonly updates = new Map<string, readonly Request[]>();
@@ -44,6 +46,9 @@ export class Facts {
     this.members = members;
     this.data = data;
     this.options = options;
+    const accepted = this.requests.filter(({ kind, isOk }) => kind === 'update' && isOk);
+    const isFromStartUp = history.some(({ f }) => f === searchEvents.startUp);
+    this.servingMs = isFromStartUp ? Math.min(...accepted.map(({ end }) => end)) : 0;
   }
 
   isAtProxy({ node }: Request): boolean {

@@ -42,6 +42,9 @@ export const recovers: Rule = (request, { nodes, seconds = Infinity }, facts) =>
   if (first === undefined) return undefined;
   const group = undisturbedGroup(request.node, { start: first.start, end: request.end }, facts);
   if (group.length < (nodes ?? facts.quorumOf(request))) return undefined;
+  // A new cluster may wait for its first leader, and give its nodes time to start.
+  const mayWait = group.length < facts.members.length || first.start < 1000 * seconds;
+  if (first.start < facts.servingMs && mayWait) return undefined;
   const end = describeEnd(request.operation);
   return {
     what: message('promise.not-recovered', { end, seconds, nodes: group.join(', ') }),

@@ -9,6 +9,8 @@ export const searchEvents = {
   request: 'request-details',
   /** Faults are about to end. A fault's own event comes later, when a restarted node may have been at work for a while. */
   ending: 'faults-ending',
+  /** The run has started without waiting for the cluster to accept a write. */
+  startUp: 'from-start-up',
   /** A `SearchStop`. */
   stopped: 'promise-broken',
 } as const;

@@ -5,6 +5,7 @@
  * view stops silently and the run continues.
  */
 import { styleText } from 'node:util';
+import { searchEvents } from '../../checkers/promises/record.ts';
 import { breakpointEvent, type BreakpointHit } from '../../contract/breakpoint.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
@@ -160,6 +161,7 @@ export class LiveView {
   }
 
   private isShown(op: Op): boolean {
+    if (Object.values<string>(searchEvents).includes(op.f)) return false;
     // The summary gives the counts of writes, and the situations that arose.
     if (op.f === 'disk-writes' || op.f === situationEvents.arose) return false;
     if (op.f === functionEvents.sleep || op.f === functionEvents.end) return false;

@@ -26,7 +26,7 @@ export interface Send extends Omit<RequestDetails, 'clock'> {
   /** It is sent just after the next message reaches its node, or else after this time. */
   readonly awaitsMessageMs?: number;
   /** The faults change at this message of its node. */
-  readonly interrupt?: SetFaults & { readonly after: Boundary };
+  readonly interrupt?: Pick<SetFaults, 'faults'> & { readonly after: Boundary };
 }
 
 /** Many requests, which shrinking can remove as one. They go in groups of `overlap`, each once the one before has ended. */
@@ -38,6 +38,10 @@ export interface Series {
 /** Replaces the faults. The new ones start before the old ones end, so that nothing is repaired in between. */
 export interface SetFaults {
   readonly faults: readonly DrawnFault[];
+  /** In the first action: the run starts as soon as the nodes listen, and not once they have accepted a write. */
+  readonly atStartUp?: true;
+  /** They change at this message of a node, whatever causes it, or else after `withinMs`. */
+  readonly atMessage?: { readonly node: number; readonly after: Boundary; readonly withinMs: number };
 }
 
 export interface DrawnFault extends Pick<Start, 'mode' | 'offsetMs' | 'delayMs' | 'jitterMs'> {
@@ -57,6 +61,10 @@ export const valueLimit = 1000;
 
 /** Makes a key long. Keys differ without it too. */
 export const keyPadding = 'X';
+
+export function beginsAtStartUp([first]: readonly SearchAction[]): boolean {
+  return first !== undefined && 'atStartUp' in first;
+}
 
 /** A steady stream of requests could starve one of them at a lock, which groups cannot. */
 export function actionsOfSeries({ series, overlap }: Series): readonly (Send | Pause)[] {

@@ -1,5 +1,6 @@
 /** Draws the faults that a statement's conditions allow. */
 import type { Prng } from '../../base/prng.ts';
+import { ordinaryDelayMs } from '../../checkers/promises/faultTimeline.ts';
 import type { Conditions, SearchFault } from '../../contract/statement.ts';
 import type { DrawnFault } from './actions.ts';
 
@@ -15,13 +16,26 @@ export interface Outage {
   readonly isMinor: boolean;
 }
 
-type Mode = NonNullable<DrawnFault['mode']>;
+export const modes = ['drop', 'hold', 'reset'] as const;
+export type Mode = (typeof modes)[number];
+
+/** Whom an outage concerns, and how it treats their messages. */
+export interface Aim {
+  readonly node: number;
+  readonly peer: number;
+  readonly mode: Mode;
+  readonly delayMs: number;
+}
 
 /** The faults that take a node away. */
 export type Absence = (node: number) => readonly DrawnFault[];
 
+export const noOutage: Outage = { faults: [], isMinor: true };
 export const delayMaxMsDefault = 300;
 const hourMs = 3_600_000;
+
+/** Without a delay, a request is over before much can happen inside it. */
+export const ordinaryDelays: DrawnFault = { start: 'slow', delayMs: 5, jitterMs: ordinaryDelayMs - 10 };
 
 export function isolation(node: number, mode: Mode): DrawnFault {
   return { start: 'partition', nodes: [node], mode };
@@ -29,6 +43,14 @@ export function isolation(node: number, mode: Mode): DrawnFault {
 
 export function drawSkew({ nodes }: Layout, prng: Prng): DrawnFault {
   return { start: 'clock', nodes: [prng.pick(nodes)], offsetMs: prng.pick([hourMs, -hourMs]) };
+}
+
+/** Each way to put one node an hour ahead, and another half an hour. Of three nodes, no two then agree. */
+export function skewsOf({ nodes }: Layout): readonly (readonly DrawnFault[])[] {
+  const ahead = (node: number, offsetMs: number): DrawnFault => ({ start: 'clock', nodes: [node], offsetMs });
+  return nodes.flatMap((first) =>
+    nodes.filter((node) => node !== first).map((second) => [ahead(first, hourMs), ahead(second, hourMs / 2)]),
+  );
 }
 
 /** One of the ways in which a node misses updates while all others can serve. It has no faults if the conditions allow none. */
@@ -49,14 +71,26 @@ export function drawAbsence({ faults = [] }: Conditions, { nodes, proxy }: Layou
   return allowed.length === 0 ? () => [] : prng.pick(allowed);
 }
 
-/** One of the outages that concern `node`. Those that occur twice in a list are twice as likely. */
+/** One of the outages that concern `node`, or none. */
 export function drawOutage(node: number, conditions: Conditions, layout: Layout, prng: Prng): Outage {
-  const { nodes, proxy } = layout;
-  const { faults = [], killedMax = nodes.length, delayMaxMs = delayMaxMsDefault } = conditions;
-  const others = nodes.filter((other) => other !== node);
-  const peer = prng.pick(others);
-  const mode = prng.pick(['drop', 'hold', 'reset'] as const);
+  const { delayMaxMs = delayMaxMsDefault } = conditions;
+  const peer = prng.pick(layout.nodes.filter((other) => other !== node));
+  const mode = prng.pick(modes);
   const delayMs = Math.ceil(delayMaxMs * prng.pick([0.3, 0.6, 1]));
+  return prng.pick([noOutage, ...outagesAround({ node, peer, mode, delayMs }, conditions, layout, prng)]);
+}
+
+/** All that the conditions allow. Those that matter most occur twice. */
+export function outagesAround(
+  aim: Aim,
+  conditions: Conditions,
+  layout: Layout,
+  prng: Prng,
+): readonly Outage[] {
+  const { node, peer, mode, delayMs } = aim;
+  const { nodes, proxy } = layout;
+  const { faults = [], killedMax = nodes.length } = conditions;
+  const others = nodes.filter((other) => other !== node);
 
   const minor = (...list: DrawnFault[]): Outage => ({ faults: list, isMinor: true });
   const major = (...list: DrawnFault[]): Outage => ({ faults: list, isMinor: false });
@@ -92,5 +126,5 @@ export function drawOutage(node: number, conditions: Conditions, layout: Layout,
     ],
     clock: [],
   };
-  return prng.pick([minor(), ...faults.flatMap((name) => outages[name])]);
+  return faults.flatMap((name) => outages[name]);
 }

@@ -13,6 +13,8 @@ export const answers: SearchAction = { wait: 'answers' };
 export const tick: SearchAction = { wait: tickMs + 1 };
 /** Time for a heartbeat, for a request to time out, and for a synchronization or an election. */
 export const quietMs: readonly number[] = [600, 1300, 3200, 6000];
+/** Time for a message that a program sends on a timer. */
+export const timerMs = 2500;
 /** Each key is another pattern of concurrent and successive writes, and one synchronization usually carries them all. */
 const causalKeys = 6;
 
@@ -100,6 +102,39 @@ export class Clients {
       else yield this.read(key ?? this.oldKey(), prng.pick(this.layout.nodes));
       yield { wait: prng.int(tickMs + 1, gapMaxMs) };
     }
+  }
+
+  /** Requests one after another, without regard to faults. A key is soon left alone, so that it keeps any damage. */
+  *traffic(): Actions {
+    const { prng, statement, layout } = this;
+    const { data = 'register' } = statement;
+    // Where all updates go into one sum or one log, each may repair what went wrong before it.
+    const isOneSequence = data === 'counter' || this.hasLeader;
+    const waiting = Array.from({ length: isOneSequence ? 2 : 6 }, () => this.updatesOfNewKey());
+    while (waiting.length > 0) {
+      // Two keys are in use at a time.
+      const at = prng.int(0, Math.min(2, waiting.length));
+      const update = waiting[at]!.shift()!;
+      if (waiting[at]!.length === 0) waiting.splice(at, 1);
+      const retries = layout.proxy !== undefined && prng.chance(0.6);
+      yield* [{ ...update, ...(retries && { retries }) }, answers, tick];
+      if (data === 'log' && prng.chance(0.4)) yield* this.look([update.key], true);
+      else if (layout.proxy === undefined && prng.chance(this.readsAskPeers ? 0.6 : 0.2))
+        yield* [this.read(update.key, prng.pick(layout.nodes)), answers];
+    }
+  }
+
+  /** The nodes take turns, and some update twice. A client that moves on brings a version that its next node may lack. */
+  private updatesOfNewKey(): Send[] {
+    const { prng, layout, statement } = this;
+    const key = this.newKey();
+    const writers = prng.shuffle(layout.nodes).slice(0, prng.pick([2, 3, 3, 3]));
+    return writers
+      .flatMap((node) => (prng.chance(0.15) ? [node, node] : [node]))
+      .map((node, at, all) => {
+        const by = at > 0 && prng.chance(0.5) ? prng.pick(all.slice(0, at)) : node;
+        return { ...this.update(key, node), ...(statement.data === 'causal' && { by }) };
+      });
   }
 
   /** A write starts while a read of its key is under way at another node. */

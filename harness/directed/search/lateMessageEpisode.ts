@@ -4,11 +4,9 @@
  */
 import type { DrawnFault } from './actions.ts';
 import { delayMaxMsDefault } from './drawFaults.ts';
-import { answers, type Actions } from './drawRequests.ts';
+import { answers, timerMs, type Actions } from './drawRequests.ts';
 import { Episode } from './episode.ts';
 
-/** Time for a message that a program sends on a timer. */
-const timerMs = 2500;
 const readsInARow = 4;
 
 /** Whose update overtakes the late message. If the delay `lasts`, it also meets the messages that are sent on a timer. */

@@ -11,6 +11,7 @@ import {
   drawOutage,
   drawSkew,
   isolation,
+  ordinaryDelays,
   type Layout,
   type Outage,
 } from './drawFaults.ts';
@@ -25,11 +26,7 @@ export class MixedEpisode extends Episode {
     // Leaving out some kinds of fault lets the others meet more often (Groce et al. 2012, "Swarm testing").
     const faults = (statement.faults ?? []).filter((name) => name === 'partition' || prng.chance(0.6));
     super(keyPrefix, { ...statement, faults }, layout, prng);
-    const background: DrawnFault[] = [
-      drawSkew(layout, prng),
-      // Without a delay, a request is over before much can happen inside it.
-      { start: 'slow', delayMs: 5, jitterMs: ordinaryDelayMs - 10 },
-    ];
+    const background: DrawnFault[] = [drawSkew(layout, prng), ordinaryDelays];
     this.background = background.filter(({ start }) => faults.includes(start));
   }
 

@@ -6,6 +6,7 @@ import { firstBroken } from '../../checkers/promises/index.ts';
 import { retryGapMaxMs } from '../../checkers/promises/outcomeRules.ts';
 import { searchEvents } from '../../checkers/promises/record.ts';
 import type { NodeResponse } from '../../client/client.ts';
+import type { ObservedMessage } from '../../contract/breakpoint.ts';
 import type { NemesisEvent, Op } from '../../contract/event.ts';
 import type { BreakpointReport } from '../../contract/runtime.ts';
 import type { Statement } from '../../contract/statement.ts';
@@ -18,17 +19,25 @@ import { Script } from '../script.ts';
 import { Situation } from '../situation.ts';
 import {
   actionsOfSeries,
+  beginsAtStartUp,
   valueLimit,
   type DrawnFault,
   type SearchAction,
   type Send,
   type Series,
+  type SetFaults,
 } from './actions.ts';
 
 /** The promises are checked before each wait this long. A look at all copies has none, so it is judged as a whole. */
 const checkedWaitMs = 500;
 /** Time for a node to act on a message. */
 const reactionMs = 10;
+
+export interface SearchScript {
+  readonly actions: readonly SearchAction[];
+  /** A real run cannot be shrunk. So its promises are checked before every wait, and it ends close to its failure. */
+  readonly isReal: boolean;
+}
 
 export class SearchDirector implements Director {
   readonly readsAll = true;
@@ -42,21 +51,23 @@ export class SearchDirector implements Director {
   private numbered: readonly NodeId[];
   /** The faults in force, by the name that stops them. */
   private active = new Map<string, { readonly start: string; readonly node: NodeId | undefined }>();
-  private skew: DrawnFault | undefined;
+  private skews: readonly DrawnFault[] = [];
   private played = 0;
   private script: Script | undefined;
   /** The sender of the last message to the process that is observed. */
   private lastHeard: NodeId | undefined;
+  /** The messages of the node at which faults are about to change. */
+  private observed: ObservedMessage[] = [];
   /** The details of requests, until they can be recorded. */
   private readonly details: NemesisEvent['value'][] = [];
   private lastClock: Json | undefined;
 
-  constructor(actions: readonly SearchAction[], statement: Statement, cluster: Cluster, run: DirectedRun) {
+  constructor(script: SearchScript, statement: Statement, cluster: Cluster, run: DirectedRun) {
     this.run = run;
     this.statement = statement;
     this.cluster = cluster;
     this.numbered = [...new Set([...run.members, ...run.entrances])];
-    this.waits = this.playAll(actions);
+    this.waits = this.playAll(script);
   }
 
   dispatch(): Next {
@@ -81,8 +92,11 @@ export class SearchDirector implements Director {
   }
 
   onBreakpoint(report: BreakpointReport): void {
-    if (report.kind !== 'breakpoint-set' && report.message.direction === 'received')
-      this.lastHeard = report.message.peer;
+    if (report.kind === 'breakpoint-set') this.observed = [];
+    else {
+      this.observed.push(report.message);
+      if (report.message.direction === 'received') this.lastHeard = report.message.peer;
+    }
     this.script?.onBreakpoint(report);
   }
 
@@ -106,18 +120,21 @@ export class SearchDirector implements Director {
     return this.numbered[this.run.members.length];
   }
 
-  private *playAll(actions: readonly SearchAction[]): Waits {
+  private *playAll({ actions, isReal }: SearchScript): Waits {
     let isOutdated = true;
     let waitedMs = 0;
+    if (beginsAtStartUp(actions)) this.record(searchEvents.startUp, {});
     for (const { ifOutdated, ...action } of actions) {
-      const isLongWait = 'wait' in action && action.wait !== 'answers' && action.wait >= checkedWaitMs;
-      if (isLongWait && firstBroken(this.history, this.statement, this.cluster) !== undefined) break;
+      const waitMs = 'wait' in action && action.wait !== 'answers' ? action.wait : 0;
+      const isLongWait = waitMs >= checkedWaitMs;
+      const isChecked = isLongWait || (isReal && waitMs > 0);
+      if (isChecked && firstBroken(this.history, this.statement, this.cluster) !== undefined) break;
       if (isLongWait && ifOutdated) isOutdated = this.hasOutdatedReadSince(waitedMs);
       this.played++;
       if (ifOutdated && !isOutdated) continue;
       if ('send' in action) yield* action.retries ? this.retry(action) : this.send(action);
       else if ('series' in action) yield* this.sendAll(action);
-      else yield* this.play('faults' in action ? this.changesTo(action.faults) : [action]);
+      else yield* 'faults' in action ? this.change(action) : this.play([action]);
       if (isLongWait) waitedMs = this.run.port.nowNs / 1e6;
     }
     yield* this.play([{ wait: 'answers' }]);
@@ -181,6 +198,23 @@ export class SearchDirector implements Director {
       yield* 'send' in action ? this.send(action) : this.play([action]);
   }
 
+  /** The node's traffic stands still from the message until the new faults are in force. No history shows that, so no restart falls into it. */
+  private *change({ faults, atMessage }: SetFaults): Waits {
+    if (atMessage === undefined) return yield* this.play(this.changesTo(faults));
+    const { port } = this.run;
+    const { node, after, withinMs } = atMessage;
+    const isAwaited = ({ direction, count }: ObservedMessage): boolean =>
+      direction === after.direction && count === after.count;
+    this.observed = [];
+    port.setBreakpoint({ node: this.numbered[node - 1]!, after });
+    yield* waitUntil(port, () => this.observed.some(isAwaited), port.inMs(withinMs));
+    yield* this.play([{ wait: reactionMs }]);
+    const steps = this.changesTo(faults);
+    yield* this.play(steps.filter((step) => 'start' in step));
+    port.clearBreakpoint();
+    yield* this.play(steps.filter((step) => 'stop' in step));
+  }
+
   private *awaitMessage(node: NodeId, limitMs: number): Waits {
     const { port } = this.run;
     this.lastHeard = undefined;
@@ -228,9 +262,10 @@ export class SearchDirector implements Director {
     let killed = [...before.values()].filter(({ start }) => start === 'kill').length;
     const steps: (Start | Stop)[] = [];
     this.active = new Map();
-    for (const { nodes, from, to, ...rest } of this.withLastingSkew(faults)) {
+    for (const [at, { nodes, from, to, ...rest }] of this.withLastingSkew(faults).entries()) {
+      const skewName = at === 0 ? 'skew' : `skew-${at + 1}`;
       const as =
-        rest.start === 'clock' ? 'skew' : JSON.stringify([rest, named(nodes), named(from), named(to)]);
+        rest.start === 'clock' ? skewName : JSON.stringify([rest, named(nodes), named(from), named(to)]);
       const isNew = !before.has(as) && !this.active.has(as);
       if (isNew && rest.start === 'kill' && ++killed > killedMax) continue;
       this.active.set(as, { start: rest.start, node: named(nodes)[0] });
@@ -245,18 +280,17 @@ export class SearchDirector implements Director {
   }
 
   /**
-   * Clocks may be off, but none goes back: that would stop a correct timer on the time of day. So the first skew lasts for the
+   * Clocks may be off, but none goes back: that would stop a correct timer on the time of day. So the first skews last for the
    * whole run, and a node falls behind by the others' moving ahead.
    */
   private withLastingSkew(faults: readonly DrawnFault[]): readonly DrawnFault[] {
-    this.skew ??= faults.find(({ start }) => start === 'clock');
-    if (this.skew === undefined) return faults;
-    const { nodes = [], offsetMs = 0 } = this.skew;
-    const others = this.run.members.map((_, at) => at + 1).filter((node) => !nodes.includes(node));
-    return [
-      { start: 'clock', nodes: offsetMs < 0 ? others : nodes, offsetMs: Math.abs(offsetMs) },
-      ...faults.filter(({ start }) => start !== 'clock'),
-    ];
+    if (this.skews.length === 0) this.skews = faults.filter(({ start }) => start === 'clock');
+    const all = this.run.members.map((_, at) => at + 1);
+    const forward = this.skews.map(({ nodes = [], offsetMs = 0 }): DrawnFault => {
+      const ahead = offsetMs < 0 ? all.filter((node) => !nodes.includes(node)) : nodes;
+      return { start: 'clock', nodes: ahead, offsetMs: Math.abs(offsetMs) };
+    });
+    return [...forward, ...faults.filter(({ start }) => start !== 'clock')];
   }
 
   /** The script expects nothing, and looks for no leader. It is told of the proxy as a node, so that faults can name it. */

@@ -9,7 +9,14 @@ import type { ItemGrade, RubricItem } from '../../contract/grading.ts';
 import { searchName } from '../../contract/statement.ts';
 import { promisingItems } from '../trials/searchTrial.ts';
 import type { Marking, NeededTrial, Paper, PromiseId, Search, TrialRecord } from './paper.ts';
-import { costsMore, highestPriced, isChargeable, pricedPromises, type Grades } from './prices.ts';
+import {
+  costsMore,
+  highestPriced,
+  isChargeable,
+  pricedPromises,
+  type Grades,
+  type PricedPromise,
+} from './prices.ts';
 import { afterSearches } from './searchGrades.ts';
 
 /** `grades` after the searches, in the rubric's order. `shrinks` is false if only the points are of interest. */
@@ -28,11 +35,16 @@ export function withSearches(
     const charged = highestPriced(promises.filter((each) => isChargeable(each, own)));
     const open = promises.filter((each) => each.trial === undefined && costsMore(each, charged));
     if (open.length > 0) needed.push(searchOf(open, paper));
-    else if (shrinks && charged !== undefined && charged.price > 0 && !charged.isShrunk)
+    else if (shrinks && charged !== undefined && awaitsShrinking(charged))
       needed.push(searchOf([charged], paper, charged.trial!.seed));
     else for (const [item, grade] of afterSearches(own, promises, paper)) all.set(item, grade);
   }
   return needed.length > 0 ? { needed } : { grades: [...all.values()] };
+}
+
+/** A real run does not repeat, so it cannot be shrunk. */
+function awaitsShrinking({ price, isShrunk, trial }: PricedPromise): boolean {
+  return price > 0 && !isShrunk && trial!.runtime !== 'process';
 }
 
 /**

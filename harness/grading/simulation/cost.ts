@@ -19,6 +19,9 @@ const weighedSeeds = 5;
 /** What the runs of a search may cost on average. */
 export const searchCallsPerRun = 30_000;
 
+/** A storm may need the faults of one run, so other tests and runs are still tried. But each storm is dear. */
+export const stormsMax = 3;
+
 type Cost = Pick<SimFinding, 'calls' | 'isOverCallLimit'>;
 
 /** For each run of a trial that has this many. A second opinion counts only if it passes, so its waits earn it nothing either. */

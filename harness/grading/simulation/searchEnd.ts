@@ -1,7 +1,7 @@
 /** Says when the runs of a search have decided it. */
 import { message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
 import { totalsOf, verdictOfRuns } from '../../results/manyRuns.ts';
-import { searchCallsPerRun } from './cost.ts';
+import { searchCallsPerRun, stormsMax } from './cost.ts';
 import type { SimFinding } from './tasks.ts';
 
 export type SearchFinding = Pick<
@@ -19,7 +19,7 @@ export type SearchEnd =
 
 /**
  * `findings` are those of the first of `planned` runs. Undefined if the next run is needed. After a crash that breaks no
- * promise, a later run may still break one. After a storm, each could take as long.
+ * promise, or a storm, a later run may still break one.
  */
 export function searchEnd(findings: readonly SearchFinding[], planned: number): SearchEnd | undefined {
   const { outcome, brokenPromise } = findings.at(-1)!;
@@ -31,13 +31,13 @@ export function searchEnd(findings: readonly SearchFinding[], planned: number): 
 }
 
 function endWithoutBreach(findings: readonly SearchFinding[], planned: number): SearchEnd | undefined {
-  const { storm } = findings.at(-1)!;
-  if (storm !== undefined) return { kind: 'cut-short', why: storm };
-  if (findings.length < planned) {
-    const limit = searchCallsPerRun * planned;
-    const isSpent = findings.reduce((sum, { calls }) => sum + calls, 0) > limit;
-    return isSpent ? { kind: 'cut-short', why: message('promise.too-costly', { limit }) } : undefined;
-  }
+  const storms = findings.flatMap(({ storm }) => (storm === undefined ? [] : [storm]));
+  const limit = searchCallsPerRun * planned;
+  const isSpent = findings.reduce((sum, { calls }) => sum + calls, 0) > limit;
+  const hasMore = findings.length < planned;
+  if (hasMore && !isSpent && storms.length < stormsMax) return undefined;
+  if (storms[0] !== undefined) return { kind: 'cut-short', why: storms[0] };
+  if (hasMore) return { kind: 'cut-short', why: message('promise.too-costly', { limit }) };
   const { valid, gaps } = verdictOfRuns(totalsOf(findings.map(({ trial }) => trial)));
   if (valid === true) return { kind: 'held' };
   const [why] = findings.flatMap(({ cutShort }) => cutShort ?? []);

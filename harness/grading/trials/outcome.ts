@@ -18,6 +18,7 @@ import { diskFull, overloaded } from '../blame/causes.ts';
 import type { PlannedTrial } from './plan.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import { operationsOf, type Op } from '../../contract/event.ts';
+import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { decodeError } from '../../contract/operationError.ts';
 import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 import { failureOf } from '../blame/failure.ts';
@@ -138,6 +139,14 @@ export function paceEvidence(test: string | undefined, history: readonly Op[]): 
 export function promiseEvidence(history: readonly Op[]): Pick<GradedTrial, 'brokenPromise'> {
   const broken = brokenPromiseIn(history);
   return broken === undefined ? {} : { brokenPromise: { rule: broken.rule, item: broken.item } };
+}
+
+/** The same for a real run. A node that has exited may have been killed by the machine, and taken its data with it. */
+export function realPromiseEvidence(history: readonly Op[]): Pick<GradedTrial, 'brokenPromise'> {
+  const hasExited = history.some(
+    (op) => op.process === 'nemesis' && decodeFaultEvent(op).kind === 'node-exited',
+  );
+  return hasExited ? {} : promiseEvidence(history);
 }
 
 /** Empty unless a node returned its state. */

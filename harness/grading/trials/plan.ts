@@ -24,6 +24,8 @@ export interface PlannedTrial {
   readonly isLight?: true;
   /** A real run has served nothing, and its result stands if the simulation is too costly. */
   readonly isSecondOpinion?: true;
+  /** For a search: a compiled program also gets a real run. */
+  readonly hasRealRun?: true;
   /** A simulated run that fails is stored whole. */
   readonly skipsShrinking?: true;
   /** The options in virtual time, where every fault can be injected. */

@@ -258,11 +258,12 @@ function searchJob(rubric: Rubric, { items, promises, seedToShrink }: Search, co
   );
   const statement = { ...whole, promises: checked };
   const trial = searchTrialOf(rubric, items);
+  const { hasRealRun: _, ...simulated } = trial;
   return {
     trial:
       seedToShrink === undefined
         ? { ...trial, skipsShrinking: true }
-        : { ...trial, seeds: { first: seedToShrink, count: 1 } },
+        : { ...simulated, seeds: { first: seedToShrink, count: 1 } },
     context: {
       ...context,
       program: withStatement(program, statement),

@@ -24,6 +24,7 @@ import type { PlannedTrial } from './plan.ts';
 import type { RealRuns } from './realRuns.ts';
 import type { Runners } from './runners.ts';
 import { circumstancesOf, pastDeadline, type TrialContext } from './runTrial.ts';
+import { withoutTimedPromises } from './searchTrial.ts';
 import { flagsOf } from './trialOptions.ts';
 
 export interface ItemContext extends TrialContext, SimContext {
@@ -61,7 +62,7 @@ export async function runPlanned(
   trial: PlannedTrial,
   context: ItemContext,
 ): Promise<readonly GradedTrial[] | undefined> {
-  if (trial.name === searchName) return runSearch(trial, context);
+  if (trial.name === searchName) return runSearches(trial, context);
   const passed: GradedTrial[] = [];
   let notSimulated: NotSimulated | undefined;
   let notRun: GradedTrial | undefined;
@@ -89,6 +90,29 @@ export async function runPlanned(
       ? withDoubts(undecided(trial, notSimulated as NotSimulated, context), context)
       : withReason(notRun, notSimulated),
   ];
+}
+
+/**
+ * The simulator switches a compiled program's threads only at system calls, so a real run follows a search that has found nothing.
+ * It counts only if it breaks a promise that no timing can excuse.
+ */
+async function runSearches(
+  trial: PlannedTrial,
+  context: ItemContext,
+): Promise<readonly GradedTrial[] | undefined> {
+  const simulated = await runSearch(trial, context);
+  const { brokenPromise, crashOutput } = simulated?.at(-1) ?? {};
+  if (simulated === undefined || (brokenPromise ?? crashOutput) !== undefined) return simulated;
+  const program = withoutTimedPromises(context.program);
+  if (trial.hasRealRun !== true || hasOwnGuest(context.language) || program === undefined) return simulated;
+  const studentOptions = withoutTimedPromises(context.studentOptions ?? {}) ?? {};
+  const real = await runOnce({ ...trial, hasFaults: false }, 'process', {
+    ...context,
+    program,
+    studentOptions,
+  });
+  if (real === undefined) return undefined;
+  return 'whyNot' in real || real.brokenPromise === undefined ? simulated : [real];
 }
 
 /** A search has no other runtime to fall back on, so one that cannot be completed is undecided. */
@@ -279,6 +303,8 @@ async function runUnlessObstructed(
 
 async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<GradedTrial | undefined> {
   const first = await context.runners.runReal(trial, context);
+  // No mark waits for the result of a search.
+  if (trial.name === searchName) return first;
   if (first?.isUnavailable === true && context.isUnavailable === true) return first;
   if (first === undefined || !inconclusive.includes(first.outcome) || couldNotRun(first)) return first;
   // The teacher has to correct the function, and a lucky retry would hide that.

@@ -38,7 +38,7 @@ import { machineFaultAfter } from '../blame/probe.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
 import type { EquippedProgram } from '../toolchain/tools.ts';
 import { explanations } from './explanations.ts';
-import { outcomeOf, paceEvidence, stateEvidence } from './outcome.ts';
+import { outcomeOf, paceEvidence, realPromiseEvidence, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
 import { studentCommand } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
@@ -130,6 +130,7 @@ export async function runTrial(
     ...stateEvidence(results),
     ...symptomEvidence(options.test, results, history),
     ...paceEvidence(options.test, history),
+    ...(outcome === 'violated' && realPromiseEvidence(history)),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(results, why) : why }),
     ...(outcome === 'violated' && explanations(folder, history, results)),
     ...(results.problem && {

@@ -1,7 +1,14 @@
 /** Plans the search that checks the promises of some of a rubric's items. */
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
-import { searchName, type Conditions, type RuleName, type Statement } from '../../contract/statement.ts';
-import { optionPairs, programsOf, rulesFor, seedsOf, type PlannedTrial } from './plan.ts';
+import {
+  searchName,
+  type Conditions,
+  type RuleName,
+  type StatedPromise,
+  type Statement,
+} from '../../contract/statement.ts';
+import { isFunction } from '../rubrics/functions.ts';
+import { optionPairs, programsOf, rulesFor, seedsOf, startTests, type PlannedTrial } from './plan.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
 const runsDefault = 20;
@@ -12,6 +19,8 @@ const patienceMinSeconds = 5;
 
 /** Their `seconds` are about requests. Those of the other rules are about the nodes' copies. */
 const requestRules: readonly RuleName[] = ['answered', 'served', 'recovers'];
+/** They judge only the values of successful requests, by the order of those requests. */
+const untimedRules: readonly RuleName[] = ['written', 'monotonic', 'own-writes', 'stored', 'fresh', 'clocks'];
 
 export function conditionsOf(rubric: Rubric, program: string | undefined): Conditions | undefined {
   const own = program === undefined ? undefined : rubric.programs?.[program]?.conditions;
@@ -34,10 +43,22 @@ export function statementFor(rubric: Rubric, items: readonly RubricItem[]): Stat
   for (const item of items) conditions = { ...conditions, ...item.conditions };
   return {
     ...conditions,
+    tests: testsToPlay(rubric, items),
     deadlines: [...new Set(secondsOf(false))].sort((a, b) => a - b),
     patience: Math.max(patienceMinSeconds, ...secondsOf(true)) + 1,
     promises,
   };
+}
+
+/** The built-in tests of these items, and of their program's visible ones. */
+function testsToPlay(rubric: Rubric, items: readonly RubricItem[]): readonly string[] {
+  const names = rubric.items
+    .filter(({ program }) => program === items[0]!.program)
+    .filter(
+      ({ id, visibility = 'visible' }) => visibility === 'visible' || items.some((one) => one.id === id),
+    )
+    .flatMap(({ tests = [] }) => tests);
+  return [...new Set(names)].filter((name) => !startTests.includes(name) && !isFunction(name));
 }
 
 /** The program's options have to be `withStatement`. */
@@ -59,6 +80,7 @@ export function searchTrialOf(rubric: Rubric, items: readonly RubricItem[]): Pla
     hasFaults: true,
     seconds: 0,
     runtimes: rubric.runtime === 'process' ? [] : ['sim'],
+    ...(rubric.runtime === 'auto' && { hasRealRun: true }),
     seeds: { first, count: runs },
   };
 }
@@ -81,10 +103,22 @@ export function withStatement(program: TrialOptions, statement: Statement): Tria
 
 /** The same search with the promises of only one rule, which is enough to repeat a run that broke it. */
 export function forRule(program: TrialOptions, rule: string): TrialOptions {
+  return withOnlyPromises(program, (promise) => promise.rule === rule) ?? program;
+}
+
+/** The same search with only the promises that a slow machine cannot break. Undefined if that leaves none. */
+export function withoutTimedPromises(program: TrialOptions): TrialOptions | undefined {
+  return withOnlyPromises(
+    program,
+    ({ rule, seconds }) => untimedRules.includes(rule) && seconds === undefined,
+  );
+}
+
+function withOnlyPromises(
+  program: TrialOptions,
+  isKept: (promise: StatedPromise) => boolean,
+): TrialOptions | undefined {
   const { statement } = JSON.parse(program.rules ?? '{}') as { statement?: Statement };
-  if (statement === undefined) return program;
-  return withStatement(program, {
-    ...statement,
-    promises: statement.promises.filter((each) => each.rule === rule),
-  });
+  const promises = statement?.promises.filter(isKept) ?? [];
+  return promises.length === 0 ? undefined : withStatement(program, { ...statement!, promises });
 }

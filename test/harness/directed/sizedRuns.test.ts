@@ -90,9 +90,9 @@ for (const unit of unitNames)
   });
 
 describe('generated runs', () => {
-  it('stay the same for conditions without sizes', () => {
+  it('of revision 2 stay the same for conditions without sizes', () => {
     const runs = kinds.map(([data, proxy]) =>
-      range(20).map((seed) => drawRun({ ...common, data }, { nodes, proxy }, seed)),
+      range(20).map((seed) => drawRun({ ...common, data }, { nodes, proxy }, seed, 2)),
     );
     assert.equal(
       createHash('sha256').update(JSON.stringify(runs)).digest('hex').slice(0, 16),

@@ -4,7 +4,7 @@ import { signatureOf } from '../../../../harness/campaign/trials/signature.ts';
 import { firstBroken, promiseChecker } from '../../../../harness/checkers/promises/index.ts';
 import { searchEvents } from '../../../../harness/checkers/promises/record.ts';
 import type { Conditions, RuleName, StatedPromise } from '../../../../harness/contract/statement.ts';
-import { add, fault, historyOf, members, read, write, type Part } from './timedHistory.ts';
+import { add, fault, fromStartUp, historyOf, members, read, write, type Part } from './timedHistory.ts';
 
 interface Table extends Omit<StatedPromise, 'rule'>, Pick<Conditions, 'data'> {
   readonly broken: Readonly<Record<string, readonly Part[]>>;
@@ -70,8 +70,19 @@ const tables: Readonly<Record<RuleName, readonly Table[]>> = {
   recovers: [
     {
       seconds: 3,
-      broken: { 'failures beside a majority': [kill(0, 99, 'n1'), ...attempts(1, 2, 3, 4)] },
+      broken: {
+        'failures beside a majority': [kill(0, 99, 'n1'), ...attempts(1, 2, 3, 4)],
+        'a whole new cluster that never serves': [fromStartUp, ...attempts(3, 4, 5, 6)],
+        'a new cluster that has served once': [
+          fromStartUp,
+          write(0.5, 'proxy', 9),
+          kill(0.8, 99, 'n1'),
+          ...attempts(1, 2, 3, 4),
+        ],
+      },
       kept: {
+        'a new cluster that is still starting': [fromStartUp, ...attempts(1, 2, 3, 4)],
+        'a new cluster without its first leader': [fromStartUp, kill(0, 99, 'n1'), ...attempts(3, 4, 5, 6)],
         'failures before the deadline': attempts(1, 2, 3),
         'a client that did not keep trying': attempts(1, 4),
         'a success in between': [write(2.5, 'proxy', 9), ...attempts(1, 2, 3, 4)],

@@ -54,6 +54,8 @@ export function fault(kind: string, start: number, end: number, fields: Record<s
   ];
 }
 
+export const fromStartUp: Part = () => [nemesis(0, searchEvents.startUp, {})];
+
 export function historyOf(parts: readonly Part[]): readonly Op[] {
   const history: Event[] = [];
   const events = parts.flatMap((part, number) => part(number)).sort((a, b) => a.timeNs - b.timeNs);

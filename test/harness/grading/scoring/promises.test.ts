@@ -236,7 +236,8 @@ describe('a search', () => {
     ['does not hold after a crash', [crashed, {}], 'crashed'],
     ['does not hold after an endless loop', [{ outcome: 'undecided', cutShort: 'loop' }, {}], 'cut-short'],
     ['does not hold after another violation', [{ outcome: 'violated' }, {}], 'cut-short'],
-    ['stops at a storm', [{ storm: 'storm' }], 'cut-short'],
+    ['goes on after a storm', [{ storm: 'storm' }], undefined],
+    ['does not hold after a storm', [{ storm: 'storm' }, {}], 'cut-short'],
     ['stops once its budget is spent', [{ calls: 1e7 }], 'cut-short'],
   ];
   for (const [name, runs, kind] of ends)

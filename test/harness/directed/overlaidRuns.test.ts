@@ -1,0 +1,137 @@
+/** The faults that a search lays over its scripts, and its run for real processes. No program runs here. */
+import assert from 'node:assert/strict';
+import { createPrng } from '../../../harness/base/prng.ts';
+import type { Statement } from '../../../harness/contract/statement.ts';
+import type { Step } from '../../../harness/directed/directedTest.ts';
+import { beginsAtStartUp, type SearchAction } from '../../../harness/directed/search/actions.ts';
+import { coveringRows } from '../../../harness/directed/search/covering.ts';
+import { Clients } from '../../../harness/directed/search/drawRequests.ts';
+import { drawOverlappingRun, drawRun } from '../../../harness/directed/search/drawRun.ts';
+import { TestExcerpt } from '../../../harness/directed/search/testExcerpt.ts';
+import { loadRubric } from '../../../harness/grading/rubrics/select.ts';
+import { searchTrialsOf, statementFor } from '../../../harness/grading/trials/searchTrial.ts';
+import { unitNames } from '../../../harness/grading/units/index.ts';
+
+const nodes = [1, 2, 3];
+const layout = { nodes, proxy: undefined };
+const common = { overlap: 5, deadlines: [12], patience: 8, promises: [] };
+
+const changesIn = (run: readonly SearchAction[]) => run.filter((action) => 'faults' in action);
+const requestsIn = (run: readonly SearchAction[]) => run.filter((action) => 'send' in action);
+
+describe('covering rows', () => {
+  const dimensions = { a: [0, 1, 2, 3, 4], b: [0, 1, 2], c: [0, 1, 2], d: [0, 1, 2, 3] };
+
+  it('have every value before any comes again', () => {
+    const rows = coveringRows(dimensions, 20, createPrng(1));
+    for (const first of [0, 5, 10, 15])
+      assert.equal(new Set(rows.slice(first, first + 5).map(({ a }) => a)).size, 5);
+  });
+
+  it('have nearly all pairs where independent draws would miss a quarter', () => {
+    for (let seed = 0; seed < 20; seed++) {
+      const pairs = coveringRows(dimensions, 20, createPrng(seed)).flatMap(({ a, b, c, d }) => [
+        `ab${a}${b}`,
+        `ac${a}${c}`,
+        `ad${a}${d}`,
+      ]);
+      assert(new Set(pairs).size >= 0.85 * (15 + 15 + 20), `seed ${seed}`);
+    }
+  });
+});
+
+for (const unit of unitNames)
+  describe(`the small runs of a grading of ${unit}`, () => {
+    const rubric = loadRubric(unit);
+    const statement = statementFor(rubric, rubric.items);
+    const { first, count } = searchTrialsOf(rubric)[0]!.seeds!;
+    const runsOf = (revision?: number) =>
+      Array.from({ length: count }, (_, at) =>
+        drawRun(statement, { nodes, proxy: unit === 'election' ? 4 : undefined }, first + at, revision),
+      ).filter((run) => !run.some((action) => 'series' in action));
+
+    it('cut off each node from start-up on, but not in revision 2', () => {
+      const runs = runsOf().filter(beginsAtStartUp);
+      assert(runs.length >= (unit === 'election' ? 7 : 13));
+      const faults = runs
+        .flatMap((run) => changesIn(run)[0]!.faults)
+        .filter(({ start }) => start !== 'clock');
+      const victims = faults.flatMap(
+        (fault) => fault.nodes ?? [fault.from, fault.to].find((one) => one?.length === 1) ?? [],
+      );
+      assert(nodes.every((node) => victims.includes(node)));
+      assert(!runsOf(2).some(beginsAtStartUp));
+    });
+
+    it('change faults at messages to and from each node', () => {
+      const moments = changesIn(runsOf().flat()).flatMap(({ atMessage }) =>
+        atMessage === undefined ? [] : [`${atMessage.node} ${atMessage.after.direction}`],
+      );
+      assert.equal(new Set(moments).size, 2 * nodes.length);
+    });
+
+    it('have every order of the clocks, if the statement lets them differ', () => {
+      const skews = runsOf().map((run) => changesIn(run)[0]!.faults.filter(({ start }) => start === 'clock'));
+      assert.equal(new Set(skews.map((skew) => JSON.stringify(skew))).size, unit === 'vector-clocks' ? 6 : 1);
+      assert(skews.flat().every(({ offsetMs = 0 }) => offsetMs > 0 && offsetMs <= 3_600_000));
+    });
+
+    it('have only the faults of the statement, whatever its tests do', () => {
+      const faults = changesIn(runsOf().flat()).flatMap((change) => change.faults);
+      for (const { start, delayMs = 0 } of faults)
+        assert(statement.faults!.includes(start) && delayMs <= (statement.delayMaxMs ?? 300), start);
+    });
+  });
+
+describe('an excerpt of a directed test', () => {
+  function excerptOf(steps: readonly Step[], conditions: Partial<Statement>): readonly SearchAction[] {
+    const statement = { ...common, ...conditions };
+    const prng = createPrng(1);
+    return new TestExcerpt(new Clients('k', statement, layout, prng), statement, layout, prng).of({ steps });
+  }
+
+  it('keeps which requests and faults share a node or a key', () => {
+    const script = excerptOf(
+      [
+        { start: 'partition', nodes: [2], mode: 'drop' },
+        { ask: 'write', key: 'x', value: 1, at: 1 },
+        { ask: 'write', key: 'x', value: 2, at: 2, by: 1 },
+        { ask: 'write', key: 'y', value: 3, at: 2 },
+      ],
+      { data: 'causal', faults: ['partition'] },
+    );
+    const [one, two, three] = requestsIn(script);
+    assert.deepEqual(changesIn(script), [
+      { faults: [{ start: 'partition', nodes: [two!.at], mode: 'drop' }] },
+    ]);
+    assert.deepEqual([two!.key, two!.by, three!.at], [one!.key, one!.at, two!.at]);
+    assert(one!.at !== two!.at && three!.key !== one!.key);
+  });
+
+  it('erases no disk, restarts a node, and writes only at a fixed leader', () => {
+    const script = excerptOf(
+      [
+        { start: 'kill', nodes: [2], erases: true },
+        { ask: 'write', value: 1, at: 3, expect: 'refusal' },
+        { start: 'kill', nodes: [1] },
+        { stop: 'kill' },
+      ],
+      { data: 'log', faults: ['kill'] },
+    );
+    assert.deepEqual(
+      changesIn(script).map(({ faults }) => faults),
+      [[], [{ start: 'kill', nodes: [1] }], []],
+    );
+    assert.equal(requestsIn(script)[0]!.at, 1);
+  });
+});
+
+describe('the run for real processes', () => {
+  it('sends the stated number of updates to one node, without faults', () => {
+    const sizes = { updates: 130, backlog: 20 };
+    const run = drawOverlappingRun({ ...common, data: 'counter', sizes }, layout);
+    const updates = requestsIn(run).filter(({ send }) => send === 'add');
+    assert.deepEqual([updates.length, new Set(updates.map(({ at }) => at)).size], [130, 1]);
+    assert.deepEqual(changesIn(run), []);
+  });
+});
