@@ -88,7 +88,7 @@ function mergesConflicts(planned: Planned): boolean {
 function needsHeldFault(planned: Planned, hasRounds: boolean): boolean {
   const { target, model, config } = planned;
   // What a program does without a node is not known until each has been taken away.
-  if (config.submission !== undefined && config.schedule.some(isOfAbsences)) return true;
+  if (!target.isSimulatable && config.schedule.some(isOfAbsences)) return true;
   if (config.failover !== 'required') return false;
   if (!hasElections(planned)) return true;
   // Rounds wait for the election of a system that is known to have one.
