@@ -67,8 +67,13 @@ type Details =
       readonly node: string | undefined;
       readonly error: string | undefined;
     }
-  /** The replicas behind a proxy that were read directly, and those that could not be. */
-  | { readonly kind: 'replicas'; readonly compared: readonly string[]; readonly hidden: readonly string[] }
+  /** The replicas behind a proxy that were compared, directly or by cutting each off, and those that could not be. */
+  | {
+      readonly kind: 'replicas';
+      readonly compared: readonly string[];
+      readonly hidden: readonly string[];
+      readonly isThroughProxy?: true;
+    }
   /** A directed test did not know the leader, and gave each node a turn in its place. */
   | { readonly kind: 'each-node-tried' }
   /** A directed test leaves it to others whether writes succeed again after its faults. */
@@ -181,7 +186,12 @@ function namedDetails(kind: string, fields: JsonObject): Details {
         error: stringIn(fields['error']),
       };
     case replicasEvent:
-      return { kind, compared: stringsIn(fields['compared']), hidden: stringsIn(fields['hidden']) };
+      return {
+        kind,
+        compared: stringsIn(fields['compared']),
+        hidden: stringsIn(fields['hidden']),
+        ...(fields['isThroughProxy'] === true && { isThroughProxy: true }),
+      };
     default:
       return { kind: 'other' };
   }

@@ -109,7 +109,7 @@ function outcomeOf(
   const { config, budget, isBrief = false, depth = isBrief ? briefDepth : fullDepth } = input;
   const required = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
   const { plan, outcome } = checkDoubtingReplies(input, history, required, { ...depth, budget });
-  const found = withoutHiddenConvergence(outcome, events, config);
+  const found = withoutHiddenConvergence(outcome, events, input);
   return { plan, outcome: { ...found, checkers: withOptOuts(found.checkers, { history, config, isBrief }) } };
 }
 

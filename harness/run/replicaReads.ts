@@ -28,7 +28,7 @@ export function* replicaReads(run: FinishedRun, options: RunnerOptions): Iterabl
     direct.length === 0 && mayCut && isIntact && (yield* readWithoutEachNode(run));
   const compared = isComparedThroughProxy ? roster.nodes : direct;
   const hidden = roster.nodes.filter((node) => !compared.includes(node));
-  clients.recordNemesis(replicasEventOf(compared, hidden), port.nowNs);
+  clients.recordNemesis(replicasEventOf(compared, hidden, isComparedThroughProxy), port.nowNs);
   if (direct.length === 0) return;
   clients.startFinalReads({ members: [...direct, ...roster.fronts] });
   const endNs = port.inMs(timings.finalReadsTimeoutMs + settling.deadlineMs);

@@ -76,8 +76,12 @@ export function proxiesEvent(nodes: readonly NodeId[], leaderless: boolean): Nem
   return { f: eventName, value: { nodes, leaderless } };
 }
 
-export function replicasEventOf(compared: readonly NodeId[], hidden: readonly NodeId[]): NemesisEvent {
-  return { f: replicasEvent, value: { compared, hidden } };
+export function replicasEventOf(
+  compared: readonly NodeId[],
+  hidden: readonly NodeId[],
+  isThroughProxy = false,
+): NemesisEvent {
+  return { f: replicasEvent, value: { compared, hidden, ...(isThroughProxy && { isThroughProxy }) } };
 }
 
 export function awayEventOf(nodes: readonly NodeId[]): NemesisEvent {

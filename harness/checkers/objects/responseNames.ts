@@ -38,23 +38,27 @@ export class ResponseNames {
 
   /** The canonical name of a response. */
   nameOf(response: Json): string {
-    if (this.spec === null) return nameOfValue(response);
-    const siblings = siblingsIn(response);
-    if (siblings) return `siblings ${siblings.map(nameOfValue).sort().join()}`;
-    const elements =
-      this.spec.name === 'set' || this.spec.name === 'write-order' ? asList(response) : undefined;
-    if (elements) return [...new Set(elements.map(nameOfValue))].sort().join();
-    return this.nameByState(response) ?? nameOfValue(response);
+    return nameOfResponse(this.spec, response);
   }
+}
 
-  /** If a read returns the whole state, the name of that state. This equates null with 0, or with the empty list. */
-  private nameByState(response: Json): string | undefined {
-    if (this.spec === null || !wholeStateSpecs.includes(this.spec.name)) return undefined;
-    try {
-      return `state ${this.spec.nameOf(this.spec.init(response))}`;
-    } catch {
-      return undefined;
-    }
+/** The canonical name of a response. Without a spec, responses are equivalent only when they are equal. */
+export function nameOfResponse(spec: SequentialSpec | null, response: Json): string {
+  if (spec === null) return nameOfValue(response);
+  const siblings = siblingsIn(response);
+  if (siblings) return `siblings ${siblings.map(nameOfValue).sort().join()}`;
+  const elements = spec.name === 'set' || spec.name === 'write-order' ? asList(response) : undefined;
+  if (elements) return [...new Set(elements.map(nameOfValue))].sort().join();
+  return nameByState(spec, response) ?? nameOfValue(response);
+}
+
+/** If a read returns the whole state, the name of that state. This equates null with 0, or with the empty list. */
+function nameByState(spec: SequentialSpec, response: Json): string | undefined {
+  if (!wholeStateSpecs.includes(spec.name)) return undefined;
+  try {
+    return `state ${spec.nameOf(spec.init(response))}`;
+  } catch {
+    return undefined;
   }
 }
 

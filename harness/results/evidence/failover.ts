@@ -12,6 +12,7 @@ import { ordinaryPace, paceOf, paceSecondsMax } from '../../contract/pace.ts';
 import { isTakeoverUnstated } from '../../contract/replication.ts';
 import type { Gap, Sighting } from '../../contract/results.ts';
 import { isHeld } from '../../faults/heldFault.ts';
+import { bypassesLinks } from './links.ts';
 import type { RunFacts, RunScene } from './scene.ts';
 
 /** The command that repeats one seed must be able to pass, whatever its profile. A held fault is due in full. */
@@ -42,7 +43,7 @@ function missed(due: number, text: Phrase, faults?: readonly string[]): readonly
 /** Whether the held fault, which is the last to start, cut links that the nodes do not depend on. The leader was then never away. */
 function heldBypassedLinks({ observed }: RunFacts, events: readonly FaultEvent[]): boolean {
   const held = events.findLast((event) => event.kind === 'start');
-  return held?.fault === 'partition' && (observed?.linkMessages === 0 || observed?.bypass !== undefined);
+  return held?.fault === 'partition' && bypassesLinks(observed);
 }
 
 /** Undefined for leaderless systems and directed tests, and for the runs of earlier releases. */

@@ -41,6 +41,11 @@ function whyUnreached(scene: RunScene, observed: Observed, faults: string): Phra
   return hasListedLinks ? message('no-packet-dropped') : message('links-bypassed', { faults });
 }
 
+/** Whether a cut may have separated nothing: no link carried a message, or a node connected around one. */
+export function bypassesLinks(observed: RunFacts['observed']): boolean {
+  return observed?.linkMessages === 0 || observed?.bypass !== undefined;
+}
+
 /** The default faults that cannot apply: the nodes have no links, or do not use them. */
 export function leftOutFaults(
   { config, defaultFaults = [] }: Pick<RunFacts, 'config' | 'defaultFaults'>,

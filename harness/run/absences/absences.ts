@@ -106,11 +106,17 @@ export class Absences {
     // The likely leader goes first. Its absence shows how long the timers are that the others' should outlast.
     for (const node of [stage.leader, ...stage.except(stage.leader)]) {
       yield* waitUntil(run.port, () => !steps.isStarting, run.faults.restartsDueNs);
-      const hadServed = yield* reactions.service(stage.nodes);
+      const hadServed = yield* this.awaitService(stage);
       // Without service, an absence would show nothing. The end of the run finds out what is wrong.
       if (!hadServed || run.progress.stall !== undefined) return;
       yield* this.playTurn(stage, entry, node);
     }
+  }
+
+  /** The last fault may have left the system in an election, which can take far longer than its known pace. */
+  private *awaitService({ wait, nodes }: Stage): Waits<boolean> {
+    if (yield* wait.service(nodes)) return true;
+    return yield* wait.service(nodes, absenceLimits.usualMs / wait.paceMs);
   }
 
   private *playTurn(stage: Stage, entry: ScheduleEntry, node: NodeId): Waits {

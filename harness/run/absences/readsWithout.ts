@@ -8,6 +8,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { Json } from '../../base/json.ts';
 import { awayEventOf } from '../../checkers/objects/behindProxy.ts';
+import { nameOfResponse } from '../../checkers/objects/responseNames.ts';
 import { attemptOutcome } from '../../client/outcome.ts';
 import { serviceOf, toWire } from '../../client/profile.ts';
 import { operationsOf } from '../../contract/event.ts';
@@ -15,20 +16,21 @@ import { openLink, type LinkRule, type WireOutcome } from '../../contract/runtim
 import type { Invocation } from '../../generator/generator.ts';
 import { list } from '../../generator/leaves.ts';
 import { specOfWorkload } from '../../generator/workload.ts';
-import { nameOfValue } from '../../specs/describe.ts';
 import { pauseUntil, scriptStep, type FinishedRun, type Step } from '../followUp.ts';
 import { linksOf } from '../progress/missedWrite.ts';
 import type { RunTimings } from '../runnerOptions.ts';
 import { waitUntil, type Waits } from '../waits.ts';
 
-/** The last read of a key through the proxy. */
+/** The last read of a key through the proxy. Responses are compared by their canonical names, as the checkers do. */
 interface FinalRead {
   readonly invocation: Invocation;
-  readonly value: Json;
+  readonly response: string;
+  /** The response for a key that is not found, such as an empty set or a count of 0. */
+  readonly missing: string;
 }
 
 /** The reads that succeeded in one pass, and what they returned. */
-type Responses = ReadonlyMap<FinalRead, Json>;
+type Responses = ReadonlyMap<FinalRead, string>;
 
 /** For links to change, and between the attempts of a read. */
 const pauseMs = 500;
@@ -55,11 +57,11 @@ export function* readWithoutEachNode(run: FinishedRun): Generator<Step, boolean>
     yield* awaitValues(run, reads);
   }
   const isKept = (read: FinalRead): boolean => [...passes.values()].every((pass) => agrees(pass, read));
-  const isReplicated = reads.some((read) => read.value !== null && isKept(read));
+  const isReplicated = reads.some((read) => read.response !== read.missing && isKept(read));
   for (const [node, pass] of passes) {
     // A store that keeps one copy of each key may find nothing while that copy is away.
     const differs = (read: FinalRead): boolean =>
-      pass.has(read) && !agrees(pass, read) && (isReplicated || pass.get(read) !== null);
+      pass.has(read) && !agrees(pass, read) && (isReplicated || pass.get(read) !== read.missing);
     const suspects = reads.filter(differs);
     if (suspects.length === 0) continue;
     yield pauseUntil(settledNs);
@@ -92,20 +94,27 @@ function* recordDifference(
   return true;
 }
 
-function finalReadsOf({ history, workload }: FinishedRun): readonly FinalRead[] {
+function finalReadsOf(run: FinishedRun): readonly FinalRead[] {
+  const { history, workload } = run;
   const observers = specOfWorkload(workload)?.observers ?? [];
   const healIndex = history.findLastIndex(({ process, f }) => process === 'nemesis' && f === 'heal');
   const byKey = new Map<string | undefined, FinalRead>();
   for (const { invocation, completion } of operationsOf(history)) {
     const { index, f, key, value } = invocation;
     if (index < healIndex || completion?.type !== 'ok' || !observers.includes(f)) continue;
-    byKey.set(key, { invocation: { f, value, ...(key !== undefined && { key }) }, value: completion.value });
+    const read = { f, value, ...(key !== undefined && { key }) };
+    const missing = nameOf(run, workload.completed(read, null));
+    byKey.set(key, { invocation: read, response: nameOf(run, completion.value), missing });
   }
   return [...byKey.values()];
 }
 
+function nameOf({ workload }: FinishedRun, response: Json): string {
+  return nameOfResponse(specOfWorkload(workload) ?? null, response);
+}
+
 function agrees(responses: Responses, read: FinalRead): boolean {
-  return responses.has(read) && nameOfValue(responses.get(read)!) === nameOfValue(read.value);
+  return responses.get(read) === read.response;
 }
 
 function* setLinks({ port, roster }: FinishedRun, node: NodeId, mode: LinkRule['mode']): Generator<Step> {
@@ -130,7 +139,7 @@ function* readAll(
   isDone = (responses: Responses, read: FinalRead): boolean => responses.has(read),
 ): Generator<Step, Responses> {
   const { port, timings } = run;
-  const responses = new Map<FinalRead, Json>();
+  const responses = new Map<FinalRead, string>();
   function* repeat(): Waits {
     for (let left = reads; left.length > 0;) {
       yield* readOnce(run, left, responses);
@@ -144,7 +153,7 @@ function* readAll(
 }
 
 /** Keeps as many reads in flight as the run has clients. */
-function* readOnce(run: FinishedRun, reads: readonly FinalRead[], responses: Map<FinalRead, Json>): Waits {
+function* readOnce(run: FinishedRun, reads: readonly FinalRead[], responses: Map<FinalRead, string>): Waits {
   const { port, requests, workload, profile, roster, timings, concurrency } = run;
   let open = 0;
   for (const [at, read] of reads.entries()) {
@@ -152,7 +161,8 @@ function* readOnce(run: FinishedRun, reads: readonly FinalRead[], responses: Map
     const action = workload.action(read.invocation, serviceOf(profile));
     const onOutcome = (outcome: WireOutcome): void => {
       const attempt = attemptOutcome(profile, action, outcome, true);
-      if (attempt.kind === 'ok') responses.set(read, workload.completed(read.invocation, attempt.result));
+      if (attempt.kind === 'ok')
+        responses.set(read, nameOf(run, workload.completed(read.invocation, attempt.result)));
       open--;
     };
     open++;

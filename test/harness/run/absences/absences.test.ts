@@ -47,6 +47,11 @@ describe('taking each node away', function () {
     assert.deepEqual([valid, failover], [true, { leaderChanges: 0, untested: 'kept', awaySeconds: 30 }]);
   });
 
+  it('waits for a system that is slow to serve after the time limit', async () => {
+    const { failover } = await campaign(writePrimary(folder(), 'wakes'), { ...onlyAbsences, rate: 5 });
+    assert.equal(failover?.untested, 'kept');
+  });
+
   it('does not wait for a takeover that the manifest rules out', async () => {
     const submission = writePrimary(folder(), 'fixed', { options: { reads: 'any', failover: 'none' } });
     const { valid, failover, operations } = await campaign(submission, onlyAbsences);
@@ -104,6 +109,12 @@ describe('replicas that only a proxy can read', function () {
     const { valid, checked, caveats } = await campaign(writeProxied(folder(), 'shards'), onlyAbsences);
     assert.deepEqual([valid, checked?.checks], [true, ['no-lost-writes']]);
     assert.match(caveats.join(), /convergence was not tested/);
+  });
+
+  it('are not accused if a set has one copy, and reads as empty while that is away', async () => {
+    const options = { ...onlyAbsences, workload: 'set' };
+    const { valid, checked } = await campaign(writeProxied(folder(), 'shards'), options);
+    assert.deepEqual([valid, checked?.checks.includes('convergence')], [true, false]);
   });
 
   it('are not compared once a direct read has crashed one, which is no violation', async () => {

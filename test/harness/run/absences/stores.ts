@@ -5,6 +5,7 @@ import { join } from 'node:path';
 /**
  * n1 leads, and acknowledges a write once one follower has it.
  * - `fixed`: nobody takes over.
+ * - `wakes`: the same, but n1 refuses writes for nine seconds, soon after its start.
  * - `splits`: n2 takes over after 8 s of silence, and n1 never steps down.
  * - `by-index`: n2 takes over after 1 s, and n1 steps down when it hears of that. It then acknowledges its waiting writes.
  * - `yields`: the same, but it lets them fail.
@@ -26,7 +27,7 @@ const send = () => ports.forEach(async (peer) => {
   waiting = waiting.filter((one) => one.version > sent);
 });
 setInterval(() => {
-  const silenceMs = { fixed: Infinity, splits: 8000 }[mode] ?? 1000;
+  const silenceMs = { fixed: Infinity, wakes: Infinity, splits: 8000 }[mode] ?? 1000;
   if (id === '2' && !leads && Date.now() - heard > silenceMs) [leads, term] = [true, mode === 'splits' ? 1 : 2];
   if (leads) send();
 }, 200);
@@ -49,6 +50,7 @@ http.createServer(async (request, response) => {
   }
   if (route !== 'put') return reply(404);
   if (!leads) return reply(followers === 'forward' ? await post(ports[0], '/put', body) : 421);
+  if (mode === 'wakes' && Date.now() - heard > 1000 && Date.now() - heard < 10000) return reply(503);
   table[body.key] = body.value;
   waiting.push({ version: ++version, reply });
   send();
@@ -81,7 +83,7 @@ export function writePrimary(
  * - `resends`: replicas exchange their whole tables.
  * - `chokes`: the same, but a node crashes on an HTTP request, once that has ended.
  * - `forgets`: a copy that does not arrive is never sent again.
- * - `shards`: there are no copies. The proxy chooses a node by the key, and finds nothing while that node is away.
+ * - `shards`: there are no copies. The proxy chooses a node by the key, and finds nothing while that node is away. It has sets too.
  */
 const replica = `
 const net = require('node:net');
@@ -93,7 +95,8 @@ net.createServer({ allowHalfOpen: true }, (socket) => {
   let text = '';
   socket.on('error', () => {}).on('data', (chunk) => (text += chunk)).on('end', () => {
     if (text.startsWith('GET') && mode !== 'chokes') return socket.end();
-    const { part = {}, key, entry } = JSON.parse(text || '{}');
+    const { part = {}, key, entry, added } = JSON.parse(text || '{}');
+    if (added !== undefined) table[key] = { value: [...(table[key]?.value ?? []), added] };
     if (entry) part[key] = entry;
     for (const [name, one] of Object.entries(part)) if (!(table[name]?.stamp > one.stamp)) table[name] = one;
     if (entry && mode !== 'shards') send(part);
@@ -114,9 +117,9 @@ require('node:http').createServer(async (request, response) => {
   let text = '';
   try { for await (const chunk of request) text += chunk; } catch { return; }
   const [, route, asked] = request.url.split('?')[0].split('/');
-  if (route !== 'get' && route !== 'put') return response.writeHead(404).end();
+  if (!['get', 'put', 'add'].includes(route)) return response.writeHead(404).end();
   const { key = asked, value } = JSON.parse(text || '{}');
-  const body = { key, entry: route === 'put' && { value, stamp: ++stamp } };
+  const body = { key, entry: route === 'put' && { value, stamp: ++stamp }, added: route === 'add' ? value : undefined };
   const reply = mode === 'shards'
     ? await ask(6301 + (key.at(-1).charCodeAt() % 2), body) || (route === 'get' ? '{"value": null}' : '')
     : await ask(6301, body) || await ask(6302, body);
@@ -131,8 +134,10 @@ export function writeProxied(folder: string, mode: string): string {
     ['node', 'node.cjs', mode, '6302', '6301'],
     ['node', 'proxy.cjs', mode],
   ];
+  const add = { method: 'POST', path: '/add', body: { key: '{key}', value: '{element}' } };
   const manifest = {
-    ...{ name: mode, model: 'eventual', nodes: 2, durable: false, run: runs[0], api },
+    ...{ name: mode, model: 'eventual', nodes: 2, durable: false, run: runs[0] },
+    api: { operations: { ...api.operations, add } },
     processes: runs.map((run) => ({ run })),
     proxy: { count: 1, run: runs[2] },
     hosts: runs.map(() => '127.0.0.1'),
