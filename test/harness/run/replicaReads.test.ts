@@ -76,7 +76,7 @@ describe('the replicas behind a proxy', () => {
     it(`pass with a warning if they ${name}`, () => {
       const done = run(at(all, () => outcome));
       assert.equal(done.results.valid, true);
-      assert.match(english(faultWarnings(done.history, {})).join(), /^the replicas were not compared/);
+      assert.match(english(faultWarnings(done.history, {})).join(), /^convergence was not tested/);
     });
 
   it('exclude a leader that lacks the route of its followers', () => {
