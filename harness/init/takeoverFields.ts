@@ -35,6 +35,7 @@ export function takeoverFields(
   const isFixed = hasOption && needed === 1 && servedMs.length === 0;
   const longestMs = Math.max(0, ...servedMs);
   const isSlow = longestMs > 1000 * ordinaryPace.failoverSeconds;
+  const isQuick = !isSlow && !takesOver && servedMs.length === nodes;
   const failoverSeconds = Math.min(paceSecondsMax, Math.ceil(longestMs / 1000));
   const seconds = absenceLimits.usualMs / 1000;
   return {
@@ -50,6 +51,7 @@ export function takeoverFields(
       ...(needed !== undefined && !isFixed
         ? [message('init.node-needed', { node: `n${needed}`, seconds })]
         : []),
+      ...(isQuick ? [message('init.serves-without-each')] : []),
       ...(isSlow ? [message('init.slow-takeover', { seconds: failoverSeconds })] : []),
     ],
     isReplaced,

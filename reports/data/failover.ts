@@ -26,7 +26,7 @@ const failoverWords: Readonly<Record<Language, FailoverWords>> = {
     'one-writer':
       'clients write only at the first node. If another can take over, remove "writes" from "api"',
     'too-short': 'no fault lasted until one',
-    'fixed-leader': 'none is claimed',
+    'fixed-leader': 'none is claimed with these nodes and options',
     unstated:
       'the manifest does not say whether another node takes over. A run that leaves the faults and their timing to Ordeal finds out',
     'own-timing': 'the given schedule or time limit brought none',
@@ -42,7 +42,7 @@ const failoverWords: Readonly<Record<Language, FailoverWords>> = {
     'one-writer':
       'los clientes solo escriben en el primer nodo. Si otro puede sustituirlo, quita "writes" de "api"',
     'too-short': 'ningún fallo duró lo suficiente',
-    'fixed-leader': 'el sistema no declara ninguno',
+    'fixed-leader': 'no se declara ninguno con estos nodos y opciones',
     unstated:
       'el manifiesto no dice si otro nodo lo sustituye. Lo averigua una ejecución que deje a Ordeal elegir los fallos y su duración',
     'own-timing': 'no se dio con el calendario o la duración indicados',

@@ -2,7 +2,8 @@
  * What was going on when a violation was seen: the situation, and an invariant that the nodes' state broke. These texts state
  * times and order, and never a cause.
  */
-import type { Op } from '../../harness/contract/event.ts';
+import { nsPerMs, type Op } from '../../harness/contract/event.ts';
+import { faultEventsIn } from '../../harness/contract/faultEvent.ts';
 import type { Row } from '../../harness/contract/explanation.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
@@ -20,6 +21,7 @@ const english = {
   after: (title: string): string => `after “${title}”`,
   afterAttempt: (title: string): string => `after an attempt at “${title}”`,
   beforeAll: 'before the first situation',
+  amidAbsences: 'while each node was taken away in turn',
   afterHealing: 'after all faults were healed',
   seen: (time: string, when: string): string => `seen at ${time}, ${when}`,
   missed: (when: string): string => `the operation that the read missed ended ${when}`,
@@ -37,6 +39,7 @@ const texts: ByLanguage<typeof english> = {
     after: (title) => `después de «${title}»`,
     afterAttempt: (title) => `después de un intento de «${title}»`,
     beforeAll: 'antes de la primera situación',
+    amidAbsences: 'mientras se apartaba cada nodo por turnos',
     afterHealing: 'tras repararse todos los fallos',
     seen: (time, when) => `se observó a los ${time}, ${when}`,
     missed: (when) => `la operación que la lectura no vio terminó ${when}`,
@@ -67,9 +70,7 @@ export function situationOfWitness(
   if (missed === undefined || seen === undefined || missed === seen)
     return situationAt(events, seenNs, language);
   // A final read follows whichever situation happened to be last, so that name would mislead.
-  const isHealed = events.some(
-    ({ process, f, timeNs }) => process === 'nemesis' && f === 'heal' && timeNs <= seenNs,
-  );
+  const isHealed = isHealedBy(events, seenNs);
   const when = words.seen(atSeconds(seenNs, language), isHealed ? words.afterHealing : seen);
   return { label: words.label, text: `${when}; ${words.missed(missed)}` };
 }
@@ -118,6 +119,8 @@ function placeOf(events: readonly Op[], timeNs: number, language: Language): str
   const words = texts[language];
   const spans = situationSpans(events);
   if (spans.length === 0) return undefined;
+  if (timeNs >= absencesStartNs(events))
+    return isHealedBy(events, timeNs) ? words.afterHealing : words.amidAbsences;
   const span = spans.findLast(({ startNs }) => startNs <= timeNs);
   if (span === undefined) return words.beforeAll;
   const title = situationTitle(span.name, language)!;
@@ -125,6 +128,19 @@ function placeOf(events: readonly Op[], timeNs: number, language: Language): str
   if (timeNs <= span.endNs || isCutShort(span, events))
     return hasArisen ? words.during(title) : words.duringAttempt(title);
   return hasArisen ? words.after(title) : words.afterAttempt(title);
+}
+
+function isHealedBy(events: readonly Op[], atNs: number): boolean {
+  return events.some(({ process, f, timeNs }) => process === 'nemesis' && f === 'heal' && timeNs <= atNs);
+}
+
+/** When the first node was taken away. Infinite if none was. */
+function absencesStartNs(events: readonly Op[]): number {
+  const all = faultEventsIn(events);
+  const first = all.find((event) => event.kind === 'absence');
+  if (first === undefined) return Infinity;
+  const awayNs = first.timeNs - first.awayMs * nsPerMs;
+  return all.findLast(({ kind, timeNs }) => kind === 'start' && timeNs <= awayNs + nsPerMs)?.timeNs ?? awayNs;
 }
 
 /** A simulated run stops at a violation, in the middle of a situation. */

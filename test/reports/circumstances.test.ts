@@ -227,3 +227,21 @@ describe('the search in the simulator', () => {
     assert.match(header, /may miss it[^]*npm run sim -- --set 'a=<b>'/);
   });
 });
+
+describe('the situation of a moment after the time limit', () => {
+  const events = [
+    ...turn('leader-pauses', 1, 3),
+    ...fault('partition', 1, 'n1', 30, 32),
+    nemesis(32, 'absence', { node: 'n1', awayMs: 1990, servedMs: 400 }),
+    nemesis(35, 'heal', { started: [] }),
+  ].map((event, index) => ({ ...event, index }));
+
+  for (const [seconds, place] of [
+    [10, /after “paused leader”/],
+    [31, /while each node was taken away in turn/],
+    [36, /after all faults were healed/],
+  ] as const)
+    it(`at ${seconds} s is ${place.source}`, () => {
+      assert.match(situationAt(events, seconds * 1e9, 'en')!.text, place);
+    });
+});

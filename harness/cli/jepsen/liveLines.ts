@@ -91,10 +91,11 @@ export function leaderText({ leader, term }: Pick<RunView, 'leader' | 'term'>, l
 }
 
 /** What the other nodes did while one was away. */
-export function absenceText({ node, awayMs, servedMs }: Absence, language: Language): string {
-  const { served, unserved } = jepsenWords[language];
+export function absenceText({ node, awayMs, servedMs, isUnasked }: Absence, language: Language): string {
+  const { served, unserved, unasked } = jepsenWords[language];
   const time = duration((servedMs ?? awayMs) * 1e6, language);
-  return (servedMs === null ? unserved : served)(visible(node, 40), time);
+  if (servedMs !== null) return served(visible(node, 40), time);
+  return (isUnasked ? unasked : unserved)(visible(node, 40), time);
 }
 
 /** `[  12.3 s] `, the time since the start of the run. */

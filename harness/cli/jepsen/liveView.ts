@@ -168,6 +168,7 @@ export class LiveView {
     if (op.f === situationEvents.tried) return this.isTerminal;
     const event = decodeFaultEvent(op);
     if (event.problems.length > 0 || !this.hasSituations) return true;
+    if (event.kind === 'replicas') return false;
     if (event.kind === 'heal' || (event.kind === 'recovery-write' && event.ok)) return false;
     if (event.kind === 'stop') return this.shownEntries.has(event.entry);
     const isRoutine = routineKinds.includes(event.kind) && this.isAmidSituations(op.timeNs / 1e6);

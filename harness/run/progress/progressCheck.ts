@@ -216,7 +216,9 @@ export class ProgressCheck {
     const seconds = Math.round((waitedMs + limitMs) / 1000);
     const although = group.length === 1 ? message('needs-no-peer') : message('were-connected');
     const finding = message('stall', { group: listOf(group, 'and'), seconds, although });
-    const lines = [finding, ...this.stateLines(group, probes.errors), ...messageLines(repeated)];
+    // Only the simulator shows the run its messages.
+    const messages = this.options.stalls === undefined ? [] : messageLines(repeated);
+    const lines = [finding, ...this.stateLines(group, probes.errors), ...messages];
     this.stall = this.stallAt(watch.leaderOf(group) ?? group[0]!, lines);
     return undefined;
   }

@@ -227,6 +227,10 @@ export const initMessages = {
     en: ({ seconds }) => `"failover" is none: no other node accepted a write in ${seconds} s without n1`,
     es: ({ seconds }) => `"failover" es none: ningún otro nodo aceptó una escritura en ${seconds} s sin n1`,
   }),
+  'init.serves-without-each': entry({
+    en: () => 'each node was cut off in turn, and the others soon accepted a write',
+    es: () => 'se aisló cada nodo por turnos, y los demás aceptaron pronto una escritura',
+  }),
   'init.node-needed': entry<{ node: string; seconds: number }>({
     en: ({ node, seconds }) => `no write was accepted in ${seconds} s without ${node}`,
     es: ({ node, seconds }) => `no se aceptó ninguna escritura en ${seconds} s sin ${node}`,
