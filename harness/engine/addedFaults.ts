@@ -1,6 +1,6 @@
 /**
- * The faults that a user's program gets on top of a drawn schedule, unless the user chose the faults: one before the first write,
- * skewed clocks, and power losses. Each has a random stream of its own, so the rest of the schedule stays as it was drawn.
+ * The faults that a user's program gets on top of a drawn schedule: one of the run's own before the first write, and unless the user
+ * chose the faults, skewed clocks and power losses. Each has a random stream of its own, so the rest of the schedule stays as drawn.
  */
 import type { Prng } from '../base/prng.ts';
 import type { RunConfig } from '../contract/config.ts';

@@ -173,7 +173,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...diskAssumptions(events),
       ...takeoverAdvice(input, events),
     ]),
-    repro: reproLine(config, input.model, input.observed),
+    repro: reproLine(config, input.model, input.observed, input.defaultFaults === undefined),
   });
   return { results, outcome };
 }

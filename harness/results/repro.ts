@@ -7,6 +7,7 @@ import { paceOf, stretchOf } from '../contract/pace.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { describeTarget } from '../contract/target.ts';
 import { survivedBy, usualFaults } from '../faults/index.ts';
+import { isOfAbsences } from '../faults/heldFault.ts';
 import { secondsToPlay } from '../faults/scheduleLength.ts';
 import { isOfSituation, situationDefaultsOf, suitsSituations } from '../faults/situationEntries.ts';
 import { makesSituations } from '../run/situations/index.ts';
@@ -38,11 +39,15 @@ export type ModelDefaults = Pick<
 > &
   Partial<Pick<System, 'bugs'>>;
 
-/** Such as `npm run jepsen -- --model raft --seed 42`. Without `defaults`, every model-dependent flag is included. */
+/**
+ * Such as `npm run jepsen -- --model raft --seed 42`. Without `defaults`, every model-dependent flag is included.
+ * `hasOwnFaults`: the user chose the faults.
+ */
 export function reproLine(
   config: RunConfig,
   defaults?: ModelDefaults,
   observed?: BypassObservations,
+  hasOwnFaults = false,
 ): string {
   // A directed test has its own operations and faults.
   const unlessDirected = (...flags: readonly string[]): readonly string[] =>
@@ -64,6 +69,8 @@ export function reproLine(
   // The planner will stretch the run again.
   const stretch = config.scheduleFile === undefined ? stretchOf(paceOf(config)) : 1;
   const unstretched = (value: number): number => (stretch === 1 ? value : Number(value.toPrecision(12)));
+  // With `--time-limit`, no node would be taken away.
+  const timeLimitFlag = config.schedule.some(isOfAbsences) ? flag : flagOrDefault;
   const flags = [
     ...target.flags.map(([name, value]) => flag(name, value)),
     flag('test', config.test ?? null),
@@ -76,7 +83,7 @@ export function reproLine(
         defaults?.concurrencyDefault ?? runDefaults.concurrency,
       ),
       flagOrDefault('rate', unstretched((config.rate ?? 0) * stretch), runDefaults.rate),
-      flagOrDefault(
+      timeLimitFlag(
         'time-limit',
         unstretched(config.timeLimitSeconds / stretch),
         mayBeProlonged(config) ? null : runDefaults.timeLimitSeconds,
@@ -87,7 +94,7 @@ export function reproLine(
     config.sandbox === true ? '--sandbox' : '',
     config.system?.hostFaults === true ? '--host-faults' : '',
     flag('latency', config.latency ?? null),
-    ...unlessDirected(...faultFlags(config, defaults, flagOrDefault)),
+    ...unlessDirected(...faultFlags(config, defaults, flagOrDefault, hasOwnFaults)),
     ...[...options].map((option) => `--set ${shellQuote(option)}`),
     flag('guarantee', config.guarantee),
     flag('bug', config.bug),
@@ -103,16 +110,20 @@ function mayBeProlonged({ failover, scheduleFile, schedule, timeLimitSeconds }: 
   return secondsToPlay(schedule, timeLimitSeconds) > timeLimitSeconds;
 }
 
+/** Whether the run has faults that only one without `--faults` gets: skewed clocks, or absences that no claim requires. */
+function hasAddedFaults({ schedule, failover }: RunConfig): boolean {
+  if (schedule.some(({ params }) => params['isAdded'] === true)) return true;
+  return failover !== 'required' && schedule.some(isOfAbsences);
+}
+
 /** Faults are either loaded from a file or generated. */
 function faultFlags(
   config: RunConfig,
   model: ModelDefaults | undefined,
   flagOrDefault: typeof flag,
+  hasOwnFaults: boolean,
 ): string[] {
-  const { scheduleFile, schedule, faultIntervalSeconds, tornWrites, options } = config;
-  // The seed adds these again (engine/addedFaults.ts).
-  const added = schedule.filter(({ params }) => params['isAdded'] === true).map(({ fault }) => fault);
-  const faults = config.faults.filter((fault) => !added.includes(fault));
+  const { scheduleFile, schedule, faults, faultIntervalSeconds, tornWrites, options } = config;
   if (scheduleFile !== undefined) return [flag('schedule', scheduleFile)];
   const hasSituations = schedule.some(isOfSituation);
   const timeLimitSeconds = config.timeLimitSeconds / stretchOf(paceOf(config));
@@ -124,8 +135,11 @@ function faultFlags(
   const usual = usualFaults(hasSituations && testsReferenceModel(config), model?.survivesPowerLoss);
   const survived = model === undefined ? usual : survivedBy(model, options);
   const defaultFaults = model?.faultsDefault ?? usual.filter((fault) => survived.includes(fault));
+  // The flag keeps out the faults that Ordeal adds, even if it lists the default ones.
+  const needsFaults = hasOwnFaults && hasSituations && config.system === undefined;
+  const omitted = needsFaults ? null : defaultFaults.join(',');
   return [
-    flagOrDefault('faults', faults.join(',') || 'none', defaultFaults.join(',')),
+    hasAddedFaults(config) ? '' : flagOrDefault('faults', faults.join(',') || 'none', omitted),
     flag('fault-interval', faultIntervalSeconds, needsInterval ? null : runDefaults.faultIntervalSeconds),
     tornWrites === true ? '--torn-writes' : '',
   ];

@@ -115,6 +115,16 @@ describe('skewed clocks', () => {
     assert.ok(!(await skews('crdt', {}, { workload: 'register' })));
   });
 
+  it('come again with the repeat command of a real run only if the run had them', async () => {
+    const { config, model } = await planTest({ submission, seed: 1, faults: 'partition,kill,pause' });
+    assert.match(reproLine(config, model, undefined, true), /--faults partition,kill,pause/);
+
+    // This machine has left out a default fault, and the seed has added a skew.
+    const skew = { ...config.schedule[0]!, fault: 'clock', params: { isAdded: true } };
+    const skewed = { ...config, faults: ['kill', 'pause', 'clock'], schedule: [...config.schedule, skew] };
+    assert.doesNotMatch(reproLine(skewed, model), /--faults/);
+  });
+
   it('are not added to chosen faults, or under revision 2', async () => {
     assert.ok(!(await skews('raft', {}, { faults: 'partition' })));
     assert.ok(!(await skews('raft', {}, { profile: 'partition@2' })));
