@@ -67,7 +67,8 @@ function planActions<Model extends System>(
   const { config } = planRun(target, { ...common, directed: { name: searchName, faults: [] } }, runtime);
   const statement = { ...statementIn(config), ...(runtime === undefined && { faults: [] }) };
   const { data, overlap = 1, faults = [] } = statement;
-  const drawn = optionsFor(seed, statement, config);
+  // The command that repeats a real run has no seed.
+  const drawn = optionsFor(runtime === undefined ? 0 : seed, statement, config);
   const settings: PlanSettings = {
     ...common,
     nodes: Math.max(nodesMinDefault, config.nodes),

@@ -73,9 +73,11 @@ export class OverlaidEpisode extends Episode {
   }
 
   private get faults(): SetFaults {
-    return {
-      faults: [...this.background, ...this.scripted, ...this.outages.flatMap(({ faults }) => faults)],
-    };
+    const all = [...this.background, ...this.scripted, ...this.outages.flatMap(({ faults }) => faults)];
+    if (this.allows('partition') || this.allows('one-way')) return { faults: all };
+    // Delays add up. Where no cut can hold a message, a program may rely on the longest delay that the conditions state.
+    const latestDelay = all.findLast(({ start }) => start === 'slow');
+    return { faults: all.filter((fault) => fault.start !== 'slow' || fault === latestDelay) };
   }
 
   /**

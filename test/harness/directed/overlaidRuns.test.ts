@@ -1,13 +1,17 @@
 /** The faults that a search lays over its scripts, and its run for real processes. No program runs here. */
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../harness/base/prng.ts';
-import type { Statement } from '../../../harness/contract/statement.ts';
+import type { SearchFault, Statement } from '../../../harness/contract/statement.ts';
 import type { Step } from '../../../harness/directed/directedTest.ts';
 import { beginsAtStartUp, type SearchAction } from '../../../harness/directed/search/actions.ts';
 import { coveringRows } from '../../../harness/directed/search/covering.ts';
+import type { Outage } from '../../../harness/directed/search/drawFaults.ts';
 import { Clients } from '../../../harness/directed/search/drawRequests.ts';
 import { drawOverlappingRun, drawRun } from '../../../harness/directed/search/drawRun.ts';
+import type { Strike } from '../../../harness/directed/search/faultPlan.ts';
+import { OverlaidEpisode } from '../../../harness/directed/search/overlaidEpisode.ts';
 import { TestExcerpt } from '../../../harness/directed/search/testExcerpt.ts';
+import { planTest } from '../../../harness/engine/planTest.ts';
 import { loadRubric } from '../../../harness/grading/rubrics/select.ts';
 import { searchTrialsOf, statementFor } from '../../../harness/grading/trials/searchTrial.ts';
 import { unitNames } from '../../../harness/grading/units/index.ts';
@@ -83,6 +87,26 @@ for (const unit of unitNames)
     });
   });
 
+describe('an episode whose delays join each other', () => {
+  function mostDelaysAtOnce(faults: readonly SearchFault[]): number {
+    const strikes = [100, 200, 300].map((delayMs): Strike => {
+      const outage: Outage = { faults: [{ start: 'slow', from: [1], to: [2], delayMs }], isMinor: false };
+      return { outage, victim: 1, moment: 'at-once', relation: 'joins' };
+    });
+    const statement = { ...common, faults };
+    const episode = new OverlaidEpisode('k', { skew: [], strikes }, statement, layout, createPrng(1));
+    const delays = changesIn([...episode.actions()]).map((change) =>
+      change.faults.filter(({ start }) => start === 'slow'),
+    );
+    return Math.max(...delays.map(({ length }) => length));
+  }
+
+  it('adds them up only if a cut could hold a message for as long', () => {
+    assert.equal(mostDelaysAtOnce(['slow']), 1);
+    assert(mostDelaysAtOnce(['slow', 'partition']) >= 3);
+  });
+});
+
 describe('an excerpt of a directed test', () => {
   function excerptOf(steps: readonly Step[], conditions: Partial<Statement>): readonly SearchAction[] {
     const statement = { ...common, ...conditions };
@@ -133,5 +157,14 @@ describe('the run for real processes', () => {
     const updates = requestsIn(run).filter(({ send }) => send === 'add');
     assert.deepEqual([updates.length, new Set(updates.map(({ at }) => at)).size], [130, 1]);
     assert.deepEqual(changesIn(run), []);
+  });
+
+  it('has the same options whatever the seed, which its repeat command lacks', async () => {
+    const statement = { ...common, options: [{ reads: 'any' }, { reads: 'leader' }] };
+    const settings = { submission: 'test/harness/campaign/anyMoment', rules: JSON.stringify({ statement }) };
+    for (const seed of [0, 1]) {
+      const { config } = await planTest({ ...settings, test: 'search', seed });
+      assert.equal(config.options['reads'], 'any');
+    }
   });
 });
