@@ -56,7 +56,9 @@ describe('taking each node away', function () {
     const submission = writePrimary(folder(), 'fixed', { options: { reads: 'any', failover: 'none' } });
     const { valid, failover, operations } = await campaign(submission, onlyAbsences);
     assert.deepEqual([valid, failover?.untested], [true, 'fixed-leader']);
-    assert.ok(operations < 300, `${operations}`);
+    const unstated = await campaign(writePrimary(folder(), 'fixed'), onlyAbsences);
+    // At ten operations a second, the whole wait takes 270 more than the short one.
+    assert.ok(unstated.operations - operations > 200, `${operations} and ${unstated.operations}`);
   });
 
   it('is a stall if the manifest claims a takeover that does not come', async () => {
