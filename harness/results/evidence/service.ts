@@ -19,6 +19,10 @@ import { showsData } from './successes.ts';
 const successesMin = 3;
 /** Few successes show a lack of service only beside this many failures for each, and as many more. */
 const failuresPerSuccess = 5;
+/** Each client waits out one timeout at a time, so fewer than this many collect fewer failures from a system that hangs. */
+const usualClients = 6;
+/** Below this many clients, the number of failures is lowered no further. It would then be reached by chance. */
+const fewClients = 4;
 
 /** The reads of a workload, or its writes. */
 interface Requests {
@@ -31,11 +35,13 @@ interface Requests {
 
 /** One sighting for reads and one for writes. `seen` counts their successes, and is 0 if those were too few. O(operations). */
 export function serviceSightings(scene: RunScene): readonly Sighting[] {
+  const clients = Math.min(usualClients, Math.max(fewClients, scene.run.config.concurrency));
+  const failuresMin = (failuresPerSuccess * clients) / usualClients;
   return Object.entries(requestsIn(scene)).map(([subject, requests]): Sighting => {
     const { successes } = requests;
     const mayBeExcused = successes > 0 && !isAtWork(requests);
     const failures = mayBeExcused ? withoutCutOff(requests.failures, scene) : requests.failures;
-    const isUnserved = !isAtWork(requests) && failures.length >= failuresPerSuccess * (successes + 1);
+    const isUnserved = !isAtWork(requests) && failures.length >= failuresMin * (successes + 1);
     if (!isUnserved) return { subject, seen: successes, due: 0 };
     return { subject, seen: 0, due: 1, otherwise: gapOf(scene.history, requests) };
   });
