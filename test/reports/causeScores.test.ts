@@ -48,7 +48,8 @@ describe('a run that looks like another mistake', () => {
     ['quorum', 'hint-overwrites-newer', 105, 'none'],
   ] as const)
     it(`gets no false cause: ${model} ${bug}`, async () => {
-      const run = (await runOfBug(model, bug, seed)) ?? assert.fail('it passed');
+      // The comments above describe these seeds under revision 2.
+      const run = (await runOfBug(model, bug, seed, 2)) ?? assert.fail('it passed');
       assert.equal(scoreOf(`${model} ${bug}`, run), score);
     });
 
