@@ -40,15 +40,16 @@ describe('the story of a default run', () => {
   let run: Played;
   before(() => (run = live({ rate: 100 })));
 
-  it('has one line for each turn, and none for single faults', () => {
+  it('has one line for each turn and each absence, and none for single faults', () => {
     const turns = run.events.filter(({ kind }) => kind === 'situation').length;
     for (const language of ['en', 'es'] as const) {
       const lines = logOf(run, language).trimEnd().split('\n');
       assert.deepEqual(
-        lines.map((line) => line.replace(/^\[.*? s\] /, '')),
+        lines.slice(0, turns).map((line) => line.replace(/^\[.*? s\] /, '')),
         storiesOf(run, language),
       );
-      assert.equal(lines.length, turns);
+      const absent = lines.slice(turns).map((line) => /\] (?:without|sin) (n\d),/.exec(line)?.[1]);
+      assert.deepEqual(absent.sort(), ['n1', 'n2', 'n3', 'n4', 'n5']);
       assert.doesNotMatch(lines.join('\n'), /named|start-|stop-|undefined|NaN/);
     }
   });
@@ -108,7 +109,9 @@ describe('the story of a default run', () => {
   it('gives each turn a time that holds its faults, and that no other turn has', () => {
     const spans = situationSpans(run.history);
     assert.ok(spans.every((span, at) => at === 0 || spans[at - 1].endNs <= span.startNs));
-    for (const { fromNs, toNs } of bandsOf(run.history, Infinity))
+    // Each node is taken away after the time limit, outside any turn.
+    const timed = run.history.filter(({ timeNs }) => timeNs < run.config.timeLimitSeconds * 1e9);
+    for (const { fromNs, toNs } of bandsOf(timed, Infinity))
       assert.ok(spans.some(({ startNs, endNs }) => startNs <= fromNs + 1e6 && toNs <= endNs));
   });
 
