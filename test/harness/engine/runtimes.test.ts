@@ -86,7 +86,9 @@ describe('the real and the simulated plan', () => {
           set: Object.entries(options).map((pair) => pair.join('=')),
           scheduleStream: createPrng(`sim/${seed}/${simProfile.name}`).fork('schedule'),
         });
-        assert.deepEqual(config, { ...real.config, network: 'links' });
+        // The seed also picks whether a fault precedes the first write.
+        const schedule = config.schedule.filter(({ params }) => params['beforeFirstWrite'] !== true);
+        assert.deepEqual({ ...config, schedule }, { ...real.config, network: 'links' });
       }
     });
   }

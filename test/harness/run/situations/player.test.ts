@@ -22,7 +22,12 @@ describe('situations', () => {
       const starts = events.filter((event) => event.kind === 'start');
       const stops = events.filter(({ kind }) => kind === 'stop');
       assert.equal(new Set(starts.map(({ entry }) => entry)).size, stops.length);
-      assert.ok(starts[0].timeNs >= 2e9 && stops.at(-1).timeNs < 30e9);
+      // Each node is taken away after the time limit, when every situation is over.
+      const [startsInTime, stopsInTime] = [starts, stops].map((all) =>
+        all.filter(({ timeNs }) => timeNs < 30e9),
+      );
+      assert.ok(starts[0].timeNs >= 2e9);
+      assert.equal(new Set(startsInTime.map(({ entry }) => entry)).size, stopsInTime.length);
     });
 
   for (const [situation, bug, ...set] of [
