@@ -33,7 +33,7 @@ describe('the rotation of a program with elections', () => {
     ]);
     assert.deepEqual(
       names.map((name) => replaced.get(name) ?? name),
-      usual,
+      [...usual, 'failover'],
     );
     const countOf = (name: string): number => names.filter((one) => one === name).length;
     assert.deepEqual([countOf('messages'), countOf('syncs')], [0, countOf('rounds')]);
