@@ -23,9 +23,8 @@ describe('situations', () => {
       const stops = events.filter(({ kind }) => kind === 'stop');
       assert.equal(new Set(starts.map(({ entry }) => entry)).size, stops.length);
       // Each node is taken away after the time limit, when every situation is over.
-      const [startsInTime, stopsInTime] = [starts, stops].map((all) =>
-        all.filter(({ timeNs }) => timeNs < 30e9),
-      );
+      const startsInTime = starts.filter(({ timeNs }) => timeNs < 30e9);
+      const stopsInTime = stops.filter(({ timeNs }) => timeNs < 30e9);
       assert.ok(starts[0].timeNs >= 2e9);
       assert.equal(new Set(startsInTime.map(({ entry }) => entry)).size, stopsInTime.length);
     });

@@ -48,7 +48,7 @@ describe('the story of a default run', () => {
         lines.slice(0, turns).map((line) => line.replace(/^\[.*? s\] /, '')),
         storiesOf(run, language),
       );
-      const absent = lines.slice(turns).map((line) => /\] (?:without|sin) (n\d),/.exec(line)?.[1]);
+      const absent = lines.slice(turns).map((line) => /\] (?:without|sin) (n\d),/.exec(line)?.[1] ?? line);
       assert.deepEqual(absent.sort(), ['n1', 'n2', 'n3', 'n4', 'n5']);
       assert.doesNotMatch(lines.join('\n'), /named|start-|stop-|undefined|NaN/);
     }
