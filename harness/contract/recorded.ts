@@ -1,4 +1,5 @@
 /** What a runtime observed during one run. It is plain JSON, and with the plan it is all that a verdict depends on. */
+import type { Disturbance } from './disturbance.ts';
 import type { Op } from './event.ts';
 import type { Observed } from './evidence.ts';
 import type { Phrase } from './messages/message.ts';
@@ -15,6 +16,8 @@ export interface Recorded {
   readonly abandoned?: Phrase;
   /** Whether the user or a deadline ended the run early. */
   readonly interrupted?: boolean;
+  /** What happened to the run from outside. Absent if nothing did. */
+  readonly disturbances?: readonly Disturbance[];
   /** What samples of the nodes' state were checked for. Absent if the state was not asked for. */
   readonly sampled?: Pick<StateFindings, 'hasState' | 'invariants' | 'warnings'> | undefined;
   /** Counts of notable events, such as elections. */

@@ -1,5 +1,6 @@
 /** The verdict of a run: results.json. */
 import type { Crash } from './crash.ts';
+import type { Disturbance } from './disturbance.ts';
 import type { Need } from './evidence.ts';
 import type { FailoverReport } from './failover.ts';
 import type { TestEnding } from './functionEvents.ts';
@@ -133,6 +134,7 @@ export interface InternalFailure extends Coded {
  * - `no-restart`: a node could not be started again, or could not join again.
  * - `unread-replies`: replies that could not be read resemble served ones, and as such would show a violation.
  * - `no-end`: the simulator gave the run up, or no seed of a campaign ended.
+ * - `disturbed`: a disturbance may explain what the run showed. It is then the only gap.
  */
 export type GapCode =
   | 'no-fault'
@@ -145,7 +147,8 @@ export type GapCode =
   | 'no-failover'
   | 'no-restart'
   | 'unread-replies'
-  | 'no-end';
+  | 'no-end'
+  | 'disturbed';
 
 /** Whose doing a gap is: the program's, or that of the test, its settings or the machine. Only the first costs points. */
 export type GapOwner = 'program' | 'setup';
@@ -192,6 +195,8 @@ export interface Results extends Coded {
   readonly reasons: readonly string[];
   /** The evidence that is missing for a pass. With any gap, `valid` is not true. Absent in older results. */
   readonly gaps?: readonly Gap[];
+  /** What happened to the run from outside. With any, `valid` is false only for a violation that they cannot explain. */
+  readonly disturbances?: readonly Disturbance[];
   /** What one seed adds to the evidence of its campaign. */
   readonly ledger?: Ledger;
   /** Absent for leaderless systems and directed tests, and in older results. */

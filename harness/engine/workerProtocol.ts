@@ -1,4 +1,5 @@
 /** The messages between a worker and the process that started it, sent over Node's IPC channel. */
+import { Disturbed, type Disturbance } from '../contract/disturbance.ts';
 import { HarnessError, HookOverdue, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
 import { phraseOf, phraseOfError, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
 import type { Problem } from '../contract/results.ts';
@@ -39,6 +40,7 @@ export interface SerializedError
   extends Coded, Pick<NodeJS.ErrnoException, 'name' | 'message' | 'stack' | 'code' | 'syscall'> {
   readonly problem?: Problem | undefined;
   readonly refused?: Refused;
+  readonly disturbances?: readonly Disturbance[];
 }
 
 export function serializeError(thrown: unknown): SerializedError {
@@ -56,10 +58,13 @@ export function serializeError(thrown: unknown): SerializedError {
     syscall,
     problem: (error as Partial<ProgramError>).problem,
     ...(error instanceof Refusal && { refused: error.refused }),
+    ...(error instanceof Disturbed && { disturbances: error.disturbances }),
   });
 }
 
-export function deserializeError({ name, message, problem, refused, ...details }: SerializedError): Error {
+export function deserializeError(serialized: SerializedError): Error {
+  const { name, message, problem, refused, disturbances, ...details } = serialized;
+  if (disturbances !== undefined) return new Disturbed(disturbances, phraseOf(details, message));
   if (problem !== undefined) return new ProgramError(problem);
   if (refused !== undefined) return new Refusal(phraseOf(details, message), refused);
   const type = publicErrors[name];

@@ -34,6 +34,7 @@ const standingOfCode: Readonly<Record<GapCode, Standing>> = {
   'no-situation': 'undecided',
   'no-failover': 'stuck',
   'unread-replies': 'undecided',
+  disturbed: 'undecided',
 };
 
 export function ownerOf({ code, owner }: Gap): GapOwner {
@@ -52,6 +53,11 @@ export function standingOf({ valid, problem, gaps = [] }: Results): Standing {
   if (found.has('stuck')) return found.has('vacuous') ? 'unresponsive' : 'stuck';
   if (found.has('unresponsive')) return 'unresponsive';
   return found.has('vacuous') ? 'vacuous' : 'undecided';
+}
+
+/** Whether a disturbance left the run without a verdict, so that it is worth repeating. */
+export function isVoided({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
+  return gaps.some(({ code }) => code === 'disturbed');
 }
 
 /** The checkers that decide the verdict, by name. The others measure, or check levels that nobody claimed. */

@@ -12,6 +12,7 @@ describe('a gap in the evidence', () => {
     'no-write': ['program', 'stuck'],
     'no-restart': ['program', 'stuck'],
     'no-response': ['program', 'unresponsive'],
+    disturbed: ['setup', 'undecided'],
     'no-fault': ['setup', 'undecided'],
     'no-situation': ['setup', 'undecided'],
     'no-failover': ['program', 'stuck'],
