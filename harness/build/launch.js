@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
+import { ignoreHangUpWithoutTerminal } from './hangUp.js';
 import { delayOptimising, runProgram } from './program.js';
 
 /** Compiled together, since they share most of their sources. */
@@ -18,6 +19,7 @@ const modulesOfRuns = ['node:crypto', 'node:http', 'node:readline', 'node:perf_h
 
 export async function launch() {
   const command = process.argv[2] ?? '';
+  ignoreHangUpWithoutTerminal();
   delayOptimising(command === 'check' ? [] : modulesOfRuns);
   runProgram(await compiledProgram(command === 'check' ? 'checkMain' : 'main'), command);
 }

@@ -2,6 +2,7 @@
  * Ctrl-C handling. The first signal stops the work gracefully; the second exits at once, and the supervisor cleans
  * up.
  */
+import { stopSignals } from '../build/hangUp.js';
 import { exitCodes } from '../contract/exit.ts';
 
 /** One key press may arrive twice: from the terminal, and forwarded by npm. */
@@ -21,14 +22,13 @@ export function stopOnSignals(
       controller.abort();
     } else if (performance.now() - firstMs > samePressMs) process.exit(exitCodes.interrupted);
   };
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  for (const name of signals) process.on(name, onSignal);
+  for (const name of stopSignals) process.on(name, onSignal);
   return {
     signal: controller.signal,
     release: () => {
       // Keep the handlers after an abort: results are still being written, and the duplicate signal may yet arrive.
       if (controller.signal.aborted) return;
-      for (const name of signals) process.off(name, onSignal);
+      for (const name of stopSignals) process.off(name, onSignal);
     },
   };
 }

@@ -1,5 +1,6 @@
 /** However the harness dies, no process outlives it, not even a paused one, and the history so far can be checked. */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand, startCommand } from '../command.ts';
@@ -7,6 +8,20 @@ import { itLongUnless } from '../depth.ts';
 import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { eventually } from '../eventually.ts';
 import { processesWith } from './processes.ts';
+
+describe('a command without a terminal, as under nohup', () => {
+  const folder = folderOfCheckedRuns();
+
+  it('survives a hang-up of its process group, and so do its workers', async () => {
+    const flags = '--model raft --seeds 12 --seed 1 --jobs 1 --no-store'.split(' ');
+    const { child, ended } = startCommand(['sim', ...flags, '--out', folder()]);
+    await once(child.stderr!, 'data');
+    process.kill(-child.pid!, 'SIGHUP');
+    const { code, stdout, stderr } = await ended;
+    assert.equal(code, 0, stdout + stderr);
+    assert.match(stdout, /no violation found in 12 seeds/);
+  });
+});
 
 describe('a killed harness', () => {
   const folder = folderOfCheckedRuns();

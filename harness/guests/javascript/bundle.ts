@@ -4,7 +4,8 @@ import { isBuiltin } from 'node:module';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
-import type { BuildFailure, Loader, Metafile, Plugin, PluginBuild } from 'esbuild';
+import type { BuildFailure, BuildOptions, Loader, Metafile, Plugin, PluginBuild } from 'esbuild';
+import { despiteHangUp } from '../../build/hangUp.js';
 import type { ProgramError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
 import { joined, message, phrase } from '../../contract/messages/index.ts';
@@ -60,7 +61,7 @@ export async function bundle(
   const esbuild = await import('esbuild');
   const folder = dirname(entry);
   const rejected: string[] = [];
-  const built = esbuild.build({
+  const options = {
     // Imported from a stub, because the bundle becomes a function body and must not export anything.
     stdin: {
       contents: isLibrary ? libraryStub(entry, exports) : `import ${JSON.stringify(entry)};`,
@@ -79,9 +80,9 @@ export async function bundle(
     supported: { 'dynamic-import': false },
     ...{ ignoreAnnotations: true, keepNames: true, metafile: true },
     plugins: [builtIns(folder, rejected, isLibrary), fileIdentity(entry)],
-  });
+  } satisfies BuildOptions;
   building++;
-  const { outputFiles, metafile } = await built
+  const { outputFiles, metafile } = await despiteHangUp(() => esbuild.build(options))
     .catch((error: unknown) => {
       throw rejected[0] === undefined ? compileError(error as BuildFailure) : new Unsupported(rejected[0]);
     })
