@@ -20,6 +20,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { crc32 } from 'node:zlib';
+import { despiteHangUp } from './hangUp.js';
 
 /** The root of this repository. */
 export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
@@ -38,7 +39,7 @@ const pinVariable = 'ORDEAL_PINNED_SOURCES';
 
 /**
  * Returns the folder that `make` has filled, now or earlier. Safe to call from concurrent processes: unfinished
- * output is never visible. If the cache is unusable, because node_modules is read-only or owned by another user, the
+ * output is never visible. If the cache is unusable, because node_modules is read-only, full or owned by another user, the
  * folder is temporary and is removed when this process exits.
  * @param {Made} made
  * @param {(folder: string) => Promise<void>} make
@@ -65,15 +66,26 @@ export async function cached({ what, folders, root = projectRoot }, make) {
     return makeTemporary(root, make);
   }
   try {
-    await make(staging);
+    await despiteHangUp(() => make(staging));
     renameSync(staging, folder);
   } catch (error) {
     // Another process finished first, with identical output.
-    if (!existsSync(folder)) throw error;
+    if (existsSync(folder)) return folder;
+    if (!isDiskFull(error)) throw error;
   } finally {
     rmSync(staging, { recursive: true, force: true });
   }
-  return folder;
+  return existsSync(folder) ? folder : makeTemporary(root, make);
+}
+
+/**
+ * esbuild's errors have no code, and quote the system.
+ * @param {unknown} error
+ */
+function isDiskFull(error) {
+  return (
+    error instanceof Error && /ENOSPC|EDQUOT|no space left on device|quota exceeded/i.test(error.message)
+  );
 }
 
 /**
@@ -130,13 +142,27 @@ export function cacheIn(root) {
  * @param {(folder: string) => Promise<void>} make
  */
 async function makeTemporary(root, make) {
+  try {
+    return await fillTemporary(root, make);
+  } catch (error) {
+    if (!isDiskFull(error)) throw error;
+    const text = `no space to compile Ordeal in ${cacheIn(root)} or ${tmpdir()}: free some, or set TMPDIR to another folder`;
+    throw Object.assign(new Error(text), { code: 'ENOSPC' });
+  }
+}
+
+/**
+ * @param {string} root
+ * @param {(folder: string) => Promise<void>} make
+ */
+async function fillTemporary(root, make) {
   const parent = mkdtempSync(join(tmpdir(), 'ordeal-compiled-'));
   process.once('exit', () => rmSync(parent, { recursive: true, force: true }));
   // Beside the output, not in it: a recursive listing of the output would follow the link.
   symlinkSync(join(root, 'node_modules'), join(parent, 'node_modules'), 'junction');
   const folder = join(parent, 'compiled');
   mkdirSync(folder);
-  await make(folder);
+  await despiteHangUp(() => make(folder));
   return folder;
 }
 

@@ -15,9 +15,13 @@ if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
 } else if (isFolderGone()) {
   fail('the current directory no longer exists: change to another one');
 } else {
-  import('../build/launch.js')
-    .then((launch) => launch.launch())
-    .catch((error) => fail(`cannot load Ordeal: ${error instanceof Error ? error.stack : error}`));
+  import('../build/launch.js').then((launch) => launch.launch()).catch((error) => fail(whyNotLoaded(error)));
+}
+
+/** @param {unknown} error */
+function whyNotLoaded(error) {
+  if (!(error instanceof Error)) return `cannot load Ordeal: ${error}`;
+  return 'code' in error && error.code === 'ENOSPC' ? error.message : `cannot load Ordeal: ${error.stack}`;
 }
 
 /** The working directory can vanish, for example if it is a run folder that was deleted from another terminal. */

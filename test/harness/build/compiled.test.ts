@@ -10,9 +10,10 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { pinSources } from '../../../harness/build/cache.js';
+import { cached, cacheIn, pinSources } from '../../../harness/build/cache.js';
 import { compiled } from '../../../harness/build/compiled.js';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
@@ -53,6 +54,22 @@ describe('compiled commands', () => {
     say("export const said = 'new';");
     assert.equal((await told(await make()))[0], 'new');
     assert.equal(kept().length, 2);
+  });
+
+  it('are built in the temporary folder if the cache is full, and else fail with advice', async () => {
+    const made = { what: ['full'], folders: [], root: temporary() };
+    const full = new Error('Failed to write to output file: write main.cjs: no space left on device');
+    const folder = await cached(made, (outdir) =>
+      outdir.startsWith(cacheIn(temporary()))
+        ? Promise.reject(full)
+        : writeFile(join(outdir, 'main.cjs'), ''),
+    );
+    assert.deepEqual(readdirSync(folder), ['main.cjs']);
+    assert.deepEqual(readdirSync(cacheIn(temporary())), []);
+    await assert.rejects(
+      cached(made, () => Promise.reject(full)),
+      { code: 'ENOSPC', message: /no space to compile Ordeal .* set TMPDIR/ },
+    );
   });
 
   it('are not rebuilt while the sources are pinned, and never stored under an outdated pin', async () => {
