@@ -32,6 +32,8 @@ export class Tracer {
   /** The `return` that waits for each promise. */
   private readonly returns = new WeakMap<object, number>();
   private stopHook: (() => void) | undefined;
+  /** After an exit or a power loss, the simulator throws to unwind the stack. No error from then on is the program's. */
+  private hasEnded = false;
 
   constructor(code: ProbedCode, machine: Machine, global: object) {
     this.code = code;
@@ -97,11 +99,13 @@ export class Tracer {
   }
 
   crashed(name: string, stack: string): void {
-    if (this.machine.tracesLines) this.machine.note(['crashed', name, this.framesIn(stack)]);
+    if (this.machine.tracesLines && !this.hasEnded)
+      this.machine.note(['crashed', name, this.framesIn(stack)]);
   }
 
   /** The program's own listener has kept the process alive. */
   uncaught(error: unknown): void {
+    if (this.hasEnded) return;
     const { name, stack } = orElse(() => nameAndStackOf(error), { name: undefined, stack: undefined });
     const frames = typeof stack === 'string' ? this.framesIn(stack).slice(0, framesMax) : [];
     this.machine.note(['uncaught', typeof name === 'string' ? name : typeof error, frames, '']);
@@ -109,6 +113,7 @@ export class Tracer {
 
   /** Reports the statements that ran. */
   end(): void {
+    this.hasEnded = true;
     this.stopHook?.();
     for (const [path, ids] of this.code.statements) {
       this.machine.note(['statements', path, ids.map((id) => this.code.lineOf(id))]);
@@ -157,7 +162,7 @@ export class Tracer {
 
   private caught(id: number, error: unknown): void {
     const name = this.machine.tracesLines ? orElse(() => failedCallName(error), undefined) : undefined;
-    if (name === undefined) return;
+    if (name === undefined || this.hasEnded) return;
     const { frame: handler } = this.code.probes[id]!;
     const callers = this.stack()
       .map(({ frame }) => frame)

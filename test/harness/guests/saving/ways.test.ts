@@ -92,6 +92,13 @@ describe('a way to save a file', function () {
       });
     }
 
+  it('is not said to have thrown when the power fails at one of its calls', async () => {
+    const { code, stdout } = await run('javascript', 'append', '--faults', 'disk');
+    assert.equal(code, 1, stdout);
+    assert.match(stdout, /In the program:/);
+    assert.doesNotMatch(stdout, /crashed with/);
+  });
+
   itLong(
     'is torn on request, and again in a replay, but not in a scenario of an earlier release',
     async () => {
