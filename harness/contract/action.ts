@@ -124,3 +124,5 @@ export function isObserver(kind: ActionKind): boolean {
 
 /** The key that Ordeal reads to see whether a node responds. No workload uses it. */
 export const probeKey = 'recovery-probe';
+/** Finds that key in a text, and those that Ordeal writes to check progress and to learn refusals. */
+export const probeKeyPattern = /recovery-probe|\bprobe99\d{4}\b/;

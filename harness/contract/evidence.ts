@@ -67,6 +67,13 @@ export interface LastResponses {
   readonly toProbe: Readonly<Record<string, number>>;
 }
 
+/** The values that Ordeal's probes sent to one key: all integers from `first` to `last`. */
+export interface ProbeWrites {
+  readonly key: string;
+  readonly first: number;
+  readonly last: number;
+}
+
 /** What a run knows about itself besides its history. */
 export interface RunObservations {
   /** The effects that it asked its runtime for. */
@@ -81,6 +88,7 @@ export interface RunObservations {
   /** The replies that the adapter knew, against which those that it did not know are compared. */
   readonly replyPatterns?: ReplyPatterns;
   readonly leader?: LeaderObservations;
+  readonly probeWrites?: readonly ProbeWrites[];
 }
 
 /** A connection from one node to another that did not take their link. */

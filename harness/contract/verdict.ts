@@ -29,6 +29,8 @@ export interface Anomaly extends Coded {
   readonly seconds?: { readonly took: number; readonly limit: number };
   /** For replicas behind a proxy: the node that was cut off during the later of the two reads. */
   readonly away?: string;
+  /** For a value that only Ordeal's probes wrote: their key. */
+  readonly probeKey?: string;
 }
 
 /** Why the transaction invoked at `from` must precede the one invoked at `to`. */

@@ -31,6 +31,7 @@ import { withoutHiddenConvergence } from './hiddenReplicas.ts';
 import { failoverReport, takeoverAdvice } from './evidence/failover.ts';
 import { situationReports } from './situations.ts';
 import { tookEffect } from './evidence/faults.ts';
+import { withProbeValues } from './probeValues.ts';
 import { requiringEvidence, type PlanWithEvidence, type RunFacts } from './evidence/index.ts';
 import { linkWarnings } from './evidence/links.ts';
 import { rejectionWarnings } from './evidence/rejections.ts';
@@ -120,7 +121,8 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   const events = faultEventsIn(input.history);
   const { plan, outcome } = outcomeOf(input, question, events);
   const { valid, levels, deciding, gaveUp = [] } = outcome;
-  const checkers = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
+  const coded = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
+  const checkers = withProbeValues(coded, history, input.observed?.probeWrites);
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
   const faults = confirmedReports(input.faults, plan.ledger);
   const failover = failoverReport(input, events);

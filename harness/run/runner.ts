@@ -248,6 +248,7 @@ export class Runner implements Run {
     return {
       ordered: port.ordered.counts,
       ...this.responses.observed,
+      ...this.progress.observed,
       leader: this.faults.leaderWatch.observed,
       ...(viewChanged !== undefined && { viewChanged }),
     };

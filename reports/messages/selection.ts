@@ -3,7 +3,7 @@
  * causal past. A long run may have hundreds of thousands of messages, so it is searched by value, key and time.
  */
 import type { Json } from '../../harness/base/json.ts';
-import { probeKey } from '../../harness/contract/action.ts';
+import { probeKeyPattern } from '../../harness/contract/action.ts';
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { isShortRun, type HistoryView, type TimedOperation } from '../data/view.ts';
@@ -168,7 +168,7 @@ function withoutProbes(deliveries: readonly Delivery[]): readonly Delivery[] {
   const isProbe = (delivery: Delivery | undefined): boolean => {
     const text = JSON.stringify(delivery?.content ?? null);
     // A batch or a whole store may contain the probe's key beside those of the workload, which are like `k1`.
-    return text.includes(probeKey) && !/"k\d+"/.test(text);
+    return probeKeyPattern.test(text) && !/\bk\d+\b/.test(text);
   };
   return deliveries.filter((one) => !isProbe(one) && !isProbe(requests.get(one)));
 }

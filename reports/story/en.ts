@@ -109,6 +109,8 @@ function witness(described: Described): string {
         return `${nodeOf(described.read)} returned the siblings ${someOf(described.siblings)}. Each was written, but this guarantee allows only one value`;
       if (described.rejected)
         return `${returned(described.read)}, although ${nodeOf(described.rejected)} reported that ${requestOf(described.rejected)} had failed`;
+      if (described.probeKey !== undefined)
+        return `${returned(described.read)}, which belongs to another key: Ordeal wrote it to ${described.probeKey}, to check progress`;
       return described.written === undefined
         ? `${returned(described.read)}, which was never written`
         : `${returned(described.read)}, but the value written was ${valueInWords(described.written)}`;

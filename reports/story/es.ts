@@ -134,6 +134,8 @@ function witness(described: Described): string {
         return `${nodeOf(described.read)} devolvió las versiones (siblings) ${someOf(described.siblings)}. Todas se escribieron, pero esta garantía solo admite un valor`;
       if (described.rejected)
         return `${returned(described.read)}, aunque ${nodeOf(described.rejected)} informó que ${requestOf(described.rejected)} había fallado`;
+      if (described.probeKey !== undefined)
+        return `${returned(described.read)}, que pertenece a otra clave: Ordeal lo escribió en ${described.probeKey}, para comprobar el progreso`;
       return described.written === undefined
         ? `${returned(described.read)}, un valor que nunca se escribió`
         : `${returned(described.read)}, pero el valor escrito era ${valueInWords(described.written)}`;

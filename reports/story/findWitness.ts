@@ -83,7 +83,7 @@ export function genericWitness(proof: Proof): Witness {
 
 function wrongRead(
   read: Observation,
-  { anomaly: { kind, key }, offending, ofKey }: Proof,
+  { anomaly: { kind, key, probeKey }, offending, ofKey }: Proof,
 ): Witness | undefined {
   const siblings = writtenSiblings(read, ofKey);
   if (siblings && (kind === 'non-linearizable' || nameOfAnomaly(kind) === 'garbage read'))
@@ -97,7 +97,13 @@ function wrongRead(
   );
   if (isUnwritten && (rejected || nameOfAnomaly(kind) === 'garbage read')) {
     const written = lookalikeOf(read.value, ofKey);
-    return { kind: 'garbage', read, written, rejected: rejected && observationOf(rejected) };
+    return {
+      kind: 'garbage',
+      read,
+      written,
+      rejected: rejected && observationOf(rejected),
+      ...(probeKey !== undefined && { probeKey }),
+    };
   }
   const isFinal = finalKinds.includes(kind);
   const isRealTime = realTimeKinds.includes(kind);

@@ -72,6 +72,8 @@ export interface GarbageRead {
   readonly rejected: Observation | undefined;
   /** Set if the read returned several values, each of which was written. */
   readonly siblings?: readonly Json[];
+  /** Set if Ordeal's probes wrote the value to this other key. */
+  readonly probeKey?: string;
 }
 
 /** An operation that a directed test expected to succeed, to be rejected, or to find a replica repaired. */

@@ -70,6 +70,8 @@ describe('the diagram of a short run', () => {
         sent('n2', 'n1', 202, { type: 'HTTP 200', request: 'POST /get' }),
         sent('n1', 'n2', 300, { type: 'query', id: 4, key: 'recovery-probe' }),
         sent('n2', 'n1', 302, { type: 'version', id: 4 }),
+        sent('n1', 'n2', 400, { type: 'POST /keep', body: { key: 'probe999999', value: 900_000 } }),
+        sent('n2', 'n1', 402, { type: 'HTTP 204', request: 'POST /keep' }),
       ],
     );
     assert.deepEqual(labelsOf(story, 'message'), ['POST /get key: k1', 'HTTP 200']);

@@ -40,6 +40,7 @@ export function* writeWithout(run: FinishedRun, absent: NodeId): Waits<boolean> 
 
   port.perform(linksOf(absent, others, cut));
   yield* watch.until(() => false, pacesPerPause * paceMs);
+  progress.otherWrites.push({ key: missedKey, first: value, last: value });
   for (const node of others) probes.send(node, timeoutMs, port.nowNs);
   yield* watch.until(() => probes.servedBy !== undefined || probes.errors.size === others.length, timeoutMs);
   yield* watch.until(() => false, pacesPerPause * paceMs);

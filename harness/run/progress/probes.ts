@@ -4,6 +4,7 @@ import { attemptOutcome } from '../../client/outcome.ts';
 import { toWire } from '../../client/profile.ts';
 import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { ProbeWrites } from '../../contract/evidence.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
 import { separateWriteOf, type FirstWriteOptions } from '../firstWrite.ts';
@@ -20,6 +21,11 @@ export function probeAction(
 ): Action | undefined {
   const action = separateWriteOf(system, key, firstValue + number);
   return action?.kind === 'acquire' ? undefined : action;
+}
+
+/** The values of the first `count` probes. */
+export function probeWrites(count: number): readonly ProbeWrites[] {
+  return count === 0 ? [] : [{ key, first: firstValue, last: firstValue + count - 1 }];
 }
 
 export interface ProbesOptions {

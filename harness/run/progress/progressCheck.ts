@@ -6,6 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
+import type { ProbeWrites, RunObservations } from '../../contract/evidence.ts';
 import { joined, listOf, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import { paceOf, slowestMsOf } from '../../contract/pace.ts';
@@ -20,7 +21,7 @@ import type { BackgroundRequests } from '../backgroundRequests.ts';
 import type { RuntimePort } from '../runtimePort.ts';
 import type { Waits } from '../waits.ts';
 import { ClusterWatch } from './clusterWatch.ts';
-import { probeAction, Probes } from './probes.ts';
+import { probeAction, Probes, probeWrites } from './probes.ts';
 import { RepeatedMessages } from './repeatedMessages.ts';
 
 /** How a run looks for stalls. */
@@ -67,10 +68,12 @@ export class ProgressCheck {
   hasServed: boolean;
   /** The longest that the system is known to need before it serves again. */
   paceMs: number;
-  /** Once it is set, the run is over. */
+  /** Once it is set, nothing more is demanded. */
   stall: InternalFailure | undefined;
   /** What the checks could not decide. These are warnings that a campaign's summary shows too, and are not part of the hash. */
   readonly caveats: Phrase[] = [];
+  /** The probes that later checks sent to keys of their own. */
+  readonly otherWrites: ProbeWrites[] = [];
   private readonly options: ProgressCheckOptions;
   private readonly roster: Roster;
   private isPaceKnown: boolean;
@@ -95,6 +98,11 @@ export class ProgressCheck {
         ? 2 * failoverMs
         : Math.max(assumedMs, slowestMsOf(pace));
     this.isPaceKnown = leadership !== 'elected' || pace.failoverSeconds !== undefined;
+  }
+
+  get observed(): Pick<RunObservations, 'probeWrites'> {
+    const writes = [...probeWrites(this.sent), ...this.otherWrites];
+    return writes.length === 0 ? {} : { probeWrites: writes };
   }
 
   /**

@@ -6,7 +6,7 @@ import { claimsToSurvive, claimsToSurviveAll } from '../../../harness/faults/sur
 import { withoutFailure } from '../../../harness/results/internalFailure.ts';
 import { judge, judgement, type JudgedPlan } from '../../../harness/results/judge.ts';
 import { decidingVerdicts, standingOf, type Standing } from '../../../harness/results/standing.ts';
-import { call, fault, heal, read, times, write } from './evidence/runs.ts';
+import { call, fault, heal, read, times, write, type Step } from './evidence/runs.ts';
 import {
   crash,
   judged,
@@ -51,6 +51,15 @@ describe('the judge', () => {
       for (const results of [judged(run), brief])
         assert.deepEqual([standingOf(results), ...codesOf(results)], expected);
     });
+
+  it('says that a value is that of a probe, unless a client wrote it too or no probe had it', () => {
+    const probeWrites = [{ key: 'probe999999', first: 900_000, last: 900_020 }];
+    const observed = { ordered: {}, applied: {}, linkMessages: 1, probeWrites };
+    const reasonOf = (...steps: Step[]) => judged(recorded([...working, ...steps], { observed })).reasons[0];
+    assert.match(reasonOf(read(900_019))!, /Ordeal itself wrote 900019 to another key, probe999999/);
+    assert.doesNotMatch(reasonOf(read(900_021))!, /Ordeal/);
+    assert.doesNotMatch(reasonOf(write(900_019), write(2), read(900_019))!, /Ordeal/);
+  });
 
   it('leaves the faults of a seed to its campaign', () => {
     assert.equal(judged(runs.noFault, seedPlan()).valid, true);

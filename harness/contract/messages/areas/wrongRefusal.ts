@@ -46,6 +46,12 @@ export const wrongRefusalMessages = {
     en: ({ accusation, advice }) => `${accusation} If that response can mean something else, ${advice}.`,
     es: ({ accusation, advice }) => `${accusation} Si esa respuesta puede significar otra cosa, ${advice}.`,
   }),
+  'with-probe-value': entry<Texts<'accusation' | 'value' | 'key'>>({
+    en: ({ accusation, value, key }) =>
+      `${accusation} Ordeal itself wrote ${value} to another key, ${key}, to check progress. That write is not in the history.`,
+    es: ({ accusation, value, key }) =>
+      `${accusation} El propio Ordeal escribió ${value} en otra clave, ${key}, para comprobar el progreso. Esa escritura no está en el historial.`,
+  }),
   'declare-refusals': entry<Texts<'kind'>>({
     en: ({ kind }) =>
       `name the true refusals in api.operations.${kind}.refusals of submission.json, or set it to {} for none`,
