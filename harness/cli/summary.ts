@@ -10,6 +10,7 @@ import type { Results } from '../contract/results.ts';
 import { withoutInvariantWarning } from '../results/invariantWarning.ts';
 import { challengeOutcome } from '../../reports/data/challenge.ts';
 import { testedLevels } from '../../reports/data/claim.ts';
+import { convergedText } from '../../reports/data/converged.ts';
 import { undoneText } from '../../reports/data/format.ts';
 import { legible, visible } from '../../reports/data/text.ts';
 import { failureHeadline } from '../../reports/story/failure.ts';
@@ -205,7 +206,6 @@ function refusalLines({ checkers }: Results, language: Language): string[] {
 
 /** Convergence time, lost writes and stale reads, if the run measured them. */
 function metricLines(results: Results, language: Language): string[] {
-  const words = summaryWords[language];
   const { figures } = results;
   const { staleness } = results.checkers;
   if (figures === undefined) return [];
@@ -213,7 +213,7 @@ function metricLines(results: Results, language: Language): string[] {
   if (results.gaps?.some(({ code }) => code === 'unread-replies')) return [];
   const { convergedMs, lost, staleReads } = figures;
   return [
-    ...(convergedMs === null ? [] : [`  ${words.converged(words.count(convergedMs))}`]),
+    ...(convergedMs === null ? [] : [`  ${convergedText(convergedMs, figures.convergedSince, language)}`]),
     ...(lost === null ? [] : [lostLine(results, lost, language)]),
     ...(staleReads === null || staleness === undefined
       ? []

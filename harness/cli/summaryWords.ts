@@ -12,7 +12,6 @@ const english = {
   refusalsChecked: 'refusals checked',
   held: 'held',
   onlyInPart: (levels: string): string => `this workload can check ${levels} only in part`,
-  converged: (ms: string): string => `replicas converged ${ms} ms after the last fault was healed`,
   wrongTotals: 'final totals with lost or repeated updates',
   lostWrites: 'acknowledged writes lost',
   lostConflicts: (writes: number): string => `${count(writes)} lost a conflict to an older write`,
@@ -42,7 +41,6 @@ export const summaryWords: ByLanguage<typeof english> = {
     refusalsChecked: 'rechazos comprobados',
     held: 'cumple',
     onlyInPart: (levels) => `esta carga de trabajo solo comprueba ${levels} en parte`,
-    converged: (ms) => `las réplicas convergieron ${ms} ms después de repararse el último fallo`,
     wrongTotals: 'totales finales con actualizaciones perdidas o repetidas',
     lostWrites: 'escrituras confirmadas que se perdieron',
     lostConflicts: (writes) =>

@@ -151,3 +151,13 @@ export function foundAnotherValue({ type, f, key = '', value, error, refusal }: 
     error.includes('precondition-failed')
   );
 }
+
+/**
+ * Whether the system answered that the operation's condition was false, as for a taken lock. That is service, and no failure.
+ * Histories of earlier releases have no `refusal`.
+ */
+export function wasRefused(completion: Op): boolean {
+  const { type, f, error, refusal } = completion;
+  if (refusal !== undefined || foundAnotherValue(completion)) return true;
+  return type === 'fail' && (error === returnedFalse(f) || (f === 'acquire' && hasStatus(error, 409)));
+}

@@ -29,10 +29,38 @@ export interface FaultReport {
   readonly writes?: { readonly watched: number; readonly synced: number; readonly unfollowed: number };
 }
 
+/** How one kind of operation, such as `read`, was served. Each operation is in one of the four counts. */
+export interface KindReport {
+  readonly kind: string;
+  readonly ok: number;
+  /** The system answered that the condition was false, as when a cas finds another value or a lock is taken. */
+  readonly refused: number;
+  readonly fail: number;
+  readonly info: number;
+  /** The commonest errors of `fail` and `info`, in order. `…` stands for a word that varied, such as a key. */
+  readonly errors: readonly { readonly error: string; readonly count: number }[];
+  /** Of the operations that succeeded or were refused. Null if there are none. */
+  readonly medianMs: number | null;
+  readonly p99Ms: number | null;
+  /** The longest time in which clients tried this kind and none succeeded or was refused. Null if none stands out. */
+  readonly longestOutage: { readonly atMs: number; readonly ms: number } | null;
+}
+
+/** A part of the system's claim that a run did not test. */
+export interface Untested extends Coded {
+  readonly code: 'failover' | 'syncs' | 'faults' | 'situations' | 'levels';
+  /** A noun phrase, such as `clock skew`. */
+  readonly what: string;
+  /** The flag or field that would test it. */
+  readonly how: string;
+}
+
 /** Headline metrics, independent of the claimed guarantee. A metric is null if the run cannot measure it. */
 export interface RunMetrics extends Coded {
-  /** Time from healing the last fault until all nodes were observed to agree. */
+  /** Time until all nodes were observed to agree, from the moment that `convergedSince` names. */
   readonly convergedMs: number | null;
+  /** Whichever came later. Absent in older results, which count from the end of the workload. */
+  readonly convergedSince?: 'last-fault' | 'last-write';
   /** Acknowledged writes that are known to be lost. */
   readonly lost: number | null;
   /**
@@ -251,6 +279,10 @@ export interface Results extends Coded {
   readonly served?: number;
   /** How many of the `fail` operations are a cas that found another value. Absent if none is, and in older results. */
   readonly mismatches?: number;
+  /** The most frequent kind comes first. Absent for the seeds of a search, and in older results. */
+  readonly byKind?: readonly KindReport[];
+  /** Absent where `byKind` is, and for a test function. */
+  readonly untested?: readonly Untested[];
   readonly figures?: RunMetrics;
   readonly faults: Readonly<Record<string, FaultReport>>;
   /** For a database or a user's test that passed: the faults that it could have had, and did not. */

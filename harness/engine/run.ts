@@ -13,6 +13,7 @@ import { processRuntime } from '../runtime/process/abilities.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
 import { execute, type RunFailure, type RunObserver } from './execute.ts';
+import { untestedFaults } from '../results/untested.ts';
 import { untriedFaults } from './faultChoice.ts';
 import { MessageCapture, messageLogBytes } from './messageCapture.ts';
 import { LinksBypassed } from './movedRun.ts';
@@ -120,7 +121,9 @@ function withUntried(results: Results, { target, config, testFunction }: Plan): 
   if (testFunction !== undefined) return results;
   if (results.valid !== true || config.system === undefined) return results;
   const tried = config.faults.filter((fault) => (results.faults[fault]?.injected ?? 0) > 0);
-  return { ...results, untriedFaults: untriedFaults(target, config, processRuntime, tried) };
+  const untried = untriedFaults(target, config, processRuntime, tried);
+  const untested = [...(results.untested ?? []), ...untestedFaults(untried)];
+  return { ...results, untriedFaults: untried, untested };
 }
 
 /** Planning loads the user's file, which may wait for a long time. */

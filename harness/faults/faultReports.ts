@@ -5,65 +5,68 @@
  */
 import type { RunConfig } from '../contract/config.ts';
 import { decodeFaultEvent, faultEventsIn, type FaultEvent } from '../contract/faultEvent.ts';
-import type { Op } from '../contract/event.ts';
+import { nsPerMs, type Op } from '../contract/event.ts';
 import { message, phrase, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
 import type { FaultReport } from '../contract/results.ts';
 import type { System } from '../contract/system.ts';
-import { faultNamed } from './index.ts';
+import { coveredNs, faultIntervals, losesMemory, type FaultInterval } from './intervals.ts';
 import type { Json, JsonObject } from '../base/json.ts';
-
-interface Tally {
-  injected: number;
-  unavailable: number;
-  leaderHit: number;
-  leaderUnknown: number;
-  effective: boolean;
-  undoneBytes?: number;
-  /** The fault has taken nodes down, and they lost their memory. */
-  hasLasted: boolean;
-  /** Total time with at least one active entry, excluding the current period. */
-  activeNs: number;
-  /** The active entries, and whether they changed the cluster. */
-  readonly open: Map<number | undefined, boolean>;
-  /** The start of the current active period. */
-  sinceNs: number;
-}
 
 /** A report for each requested fault. O(events · faults). */
 export function faultReports(
   history: readonly Op[],
   config: Pick<RunConfig, 'faults'>,
 ): Record<string, FaultReport> {
-  const tallies = new Map(config.faults.map((fault) => [fault, emptyTally()]));
-  let lastNs = 0;
-  let inFlight = 0;
-  for (const op of history) {
-    lastNs = op.timeNs;
-    if (op.process === 'nemesis') onNemesis(tallies, decodeFaultEvent(op), inFlight > 0);
-    else if (op.type !== 'invoke') inFlight--;
-    else {
-      inFlight++;
-      for (const tally of tallies.values()) onTraffic(tally);
-    }
-  }
+  if (config.faults.length === 0) return {};
+  const events = faultEventsIn(history);
+  const intervals = faultIntervals(history, history.at(-1)?.timeNs ?? 0);
+  const metClients = clientsMetIn(history);
   return Object.fromEntries(
-    [...tallies].map(([fault, tally]) => {
-      if (tally.open.size > 0) tally.activeNs += lastNs - tally.sinceNs;
-      const { injected, unavailable, leaderHit, leaderUnknown, effective, activeNs, undoneBytes } = tally;
-      const report = { injected, unavailable, activeMs: Math.round(activeNs / 1e6), leaderHit, effective };
-      const writes = undoneBytes === undefined ? undefined : totalWrites(faultEventsIn(history));
-      return [
-        fault,
-        {
-          ...report,
-          ...(leaderUnknown > 0 && { leaderUnknown }),
-          ...(undoneBytes !== undefined && { undoneBytes }),
-          ...(writes && { writes }),
-        },
-      ];
+    config.faults.map((fault) => {
+      const own = intervals.filter((interval) => interval.fault === fault);
+      const starts = own.map(({ start }) => decodeFaultEvent(start)).filter((one) => one.kind === 'start');
+      const leaderUnknown = starts.filter(({ isLeaderUnknown }) => isLeaderUnknown).length;
+      const report: FaultReport = {
+        injected: own.length,
+        unavailable: events.filter((event) => attemptOf(event)?.fault === fault).length - starts.length,
+        activeMs: Math.round(coveredNs(own) / nsPerMs),
+        leaderHit: starts.filter(({ leaderHit }) => leaderHit).length,
+        effective: own.some((interval) => interval.hasChanged && metClients(interval)),
+        ...(leaderUnknown > 0 && { leaderUnknown }),
+        ...undoneBy(fault, events),
+      };
+      return [fault, report];
     }),
   );
+}
+
+function clientsMetIn(history: readonly Op[]): (interval: FaultInterval) => boolean {
+  // For each nemesis event, the number of operations that had been invoked by then, and that had ended.
+  const before = new Map<Op, { readonly invoked: number; readonly ended: number }>();
+  let [invoked, ended] = [0, 0];
+  for (const op of history) {
+    if (op.process === 'nemesis') before.set(op, { invoked, ended });
+    else if (op.type === 'invoke') invoked++;
+    else ended++;
+  }
+  return ({ fault, start, stop }) => {
+    const atStop = stop && before.get(stop);
+    // A fault that blocks all clients sees no invocations while active, so a pending operation counts too.
+    if (atStop !== undefined && atStop.invoked > atStop.ended) return true;
+    const invokedByEnd = atStop === undefined || losesMemory(fault) ? invoked : atStop.invoked;
+    return invokedByEnd > before.get(start)!.invoked;
+  };
+}
+
+/** Empty unless the runtime counted what the fault's power losses undid. */
+function undoneBy(fault: string, events: readonly FaultEvent[]): Pick<FaultReport, 'undoneBytes' | 'writes'> {
+  const counts = events.flatMap((event) =>
+    event.kind === 'power-lost' && event.fault === fault ? (event.bytes ?? []) : [],
+  );
+  if (counts.length === 0) return {};
+  const writes = totalWrites(events);
+  return { undoneBytes: counts.reduce((sum, bytes) => sum + bytes, 0), ...(writes && { writes }) };
 }
 
 /** The sum of each node's last counts. Undefined if the history has none. */
@@ -192,60 +195,6 @@ export function problemWarning(problem: string): Phrase {
 
 function times(count: number): Phrase {
   return count === 1 ? message('once') : message('times', { count });
-}
-
-function emptyTally(): Tally {
-  return {
-    injected: 0,
-    unavailable: 0,
-    leaderHit: 0,
-    leaderUnknown: 0,
-    effective: false,
-    hasLasted: false,
-    activeNs: 0,
-    open: new Map(),
-    sinceNs: 0,
-  };
-}
-
-function onNemesis(tallies: ReadonlyMap<string, Tally>, event: FaultEvent, hasPending: boolean): void {
-  if (!('fault' in event)) return;
-  const { fault, entry, timeNs } = event;
-  const tally = tallies.get(fault);
-  if (tally === undefined) return;
-  if (event.kind === 'power-lost' && event.bytes !== undefined)
-    tally.undoneBytes = (tally.undoneBytes ?? 0) + event.bytes;
-  if (event.kind === 'power-lost' || event.kind === 'members-changed') {
-    // The actions of these faults do not show by themselves that they changed the cluster.
-    if (tally.open.has(entry)) tally.open.set(entry, true);
-  } else if (attemptOf(event)?.failure !== undefined) {
-    tally.unavailable++;
-  } else if (event.kind === 'start') {
-    tally.injected++;
-    if (event.leaderHit) tally.leaderHit++;
-    if (event.isLeaderUnknown) tally.leaderUnknown++;
-    if (tally.open.size === 0) tally.sinceNs = timeNs;
-    tally.open.set(entry, event.changed);
-  } else {
-    // A fault that blocks all clients sees no invocations while active, so a pending operation counts too.
-    if (tally.open.get(entry) === true) {
-      if (hasPending) tally.effective = true;
-      if (losesMemory(fault)) tally.hasLasted = true;
-    }
-    if (tally.open.delete(entry) && tally.open.size === 0) tally.activeNs += timeNs - tally.sinceNs;
-  }
-}
-
-export function losesMemory(fault: string): boolean {
-  const kind = faultNamed(fault)?.kind;
-  return kind === 'crashes' || kind === 'disks';
-}
-
-/** An operation was invoked, so active entries that changed the cluster count as effective. */
-function onTraffic(tally: Tally): void {
-  if (tally.hasLasted) tally.effective = true;
-  if (tally.effective) return;
-  for (const changed of tally.open.values()) if (changed) tally.effective = true;
 }
 
 /** A short description of a fault: `partition isolate-leader n3 (hold)`, `kill minority n1 n4`. */

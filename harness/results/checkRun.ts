@@ -39,6 +39,8 @@ import { servedIn } from './evidence/service.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
 import { hiddenViolationGap } from './hiddenViolation.ts';
+import { kindReports } from './operationKinds.ts';
+import { untestedIn } from './untested.ts';
 import { settlingWriteOrder } from './openWriteOrder.ts';
 import { withOptOuts } from './refusalAdvice.ts';
 import { quietErrorWarnings } from './quietErrors.ts';
@@ -177,7 +179,13 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     ]),
     repro: reproLine(config, input.model, input.observed, input.defaultFaults === undefined),
   });
-  return { results, outcome };
+  return { results: isBrief ? results : withAccount(results, input, plan.ledger), outcome };
+}
+
+/** Adds how the system behaved, and what was not tested. */
+function withAccount(results: Results, input: CheckRunInput, ledger: Ledger): Results {
+  const untested = input.workload.isTestFunction ? undefined : untestedIn(input, ledger, results);
+  return { ...results, byKind: kindReports(input.history), ...(untested && { untested }) };
 }
 
 /** A search that gave up stands in for no level. */

@@ -2,9 +2,11 @@
 import type { Guarantee } from '../contract/guarantee.ts';
 import { countWrites } from '../checkers/objects/keptWrites.ts';
 import { idsOf } from '../checkers/objects/rows.ts';
-import { settledNs } from '../checkers/objects/settled.ts';
+import { settledAtNs } from '../checkers/objects/settled.ts';
 import { type Unread, unreadKeys, unreadReason } from '../checkers/objects/unreadKeys.ts';
 import { message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { awayEvent, nsPerMs } from '../contract/event.ts';
+import { faultIntervals } from '../faults/intervals.ts';
 import { nemesisProcess } from '../history/columns/events.ts';
 import type { History } from '../history/columns/history.ts';
 import { okOutcome } from '../history/columns/operations.ts';
@@ -12,6 +14,7 @@ import type { MetricName, RunMetrics } from '../contract/results.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import { hasStocks } from '../checkers/objects/stocks.ts';
+import { nemesisEventsOf } from './evidence/nemesisEvents.ts';
 
 /** The checkers that count acknowledged writes that were lost. `set-full` also counts elements that were only read. */
 const lossCheckers = ['no-lost-writes', 'total-queue'];
@@ -30,9 +33,10 @@ interface MetricInputs {
 export function metricsOf(inputs: MetricInputs): RunMetrics {
   const { history, spec, checkers } = inputs;
   const isConverged = checkers.get('convergence')?.valid === true;
-  const settled = spec === undefined || !isConverged ? null : settledNs(history, spec);
+  const convergence = spec === undefined || !isConverged ? undefined : convergenceOf(history, spec);
   const metrics = {
-    convergedMs: settled === null ? null : Math.round(settled / 1e6),
+    convergedMs: null,
+    ...convergence,
     lost: isUnchanged(history, spec?.observers) ? null : lostIn(inputs),
     staleReads: staleIn(checkers.get('staleness')),
   };
@@ -49,6 +53,29 @@ export function metricsOf(inputs: MetricInputs): RunMetrics {
     ...(isLostOrRepeated && { isLostOrRepeated }),
     whyNot: texts,
     ...(coded && { coded }),
+  };
+}
+
+/** Replicas need not agree while a fault is active or writes arrive, so the time counts from whichever ended later. */
+function convergenceOf(
+  history: History,
+  spec: SequentialSpec,
+): Pick<RunMetrics, 'convergedMs' | 'convergedSince'> | undefined {
+  const agreedNs = settledAtNs(history, spec);
+  if (agreedNs === null) return undefined;
+  const { operations, events } = history;
+  const reads = idsOf(history, spec.observers);
+  let writtenNs = 0;
+  for (let row = 0; row < operations.length; row++)
+    if (operations.outcome[row] === okOutcome && !reads.has(operations.f[row]!))
+      writtenNs = Math.max(writtenNs, events.timeNs[operations.completion[row]!]!);
+  const faults = faultIntervals(nemesisEventsOf(history), agreedNs).filter(
+    ({ fault }) => fault !== awayEvent,
+  );
+  const healedNs = faults.reduce((latest, { toNs }) => Math.max(latest, toNs), 0);
+  return {
+    convergedMs: Math.max(0, Math.round((agreedNs - Math.max(writtenNs, healedNs)) / nsPerMs)),
+    convergedSince: healedNs > writtenNs ? 'last-fault' : 'last-write',
   };
 }
 

@@ -2,6 +2,7 @@
  * The effect of each fault on clients: throughput and failure rate while it was active, and while no fault was
  * active.
  */
+import { coveredNs, unionOfSpans, type Span } from '../../harness/faults/intervals.ts';
 import type { Band } from './bands.ts';
 import { isMismatch } from './outcomes.ts';
 import type { HistoryData, ReportView } from './view.ts';
@@ -9,13 +10,13 @@ import type { HistoryData, ReportView } from './view.ts';
 export interface Progress {
   readonly activeNs: number;
   readonly okPerSecond: number;
-  /** Fraction of completed operations that failed or have an unknown outcome. A cas mismatch is neither. */
-  readonly notOkRatio: number;
+  /** Fraction of completed operations that failed or have an unknown outcome. A refusal is neither. Null if none completed. */
+  readonly notOkRatio: number | null;
 }
 
 /** Client progress during the union of these bands. */
 export function progressDuring(view: ReportView, bands: readonly Band[]): Progress {
-  return progressIn(view, union(bands));
+  return progressIn(view, unionOfSpans(bands));
 }
 
 /** When the first operation succeeded; 0 if none did. Until then, the cluster may have been electing its first leader. */
@@ -31,7 +32,7 @@ function servingFromNs({ operations }: Pick<HistoryData, 'operations'>): number 
 export function progressWithoutFaults(view: ReportView): Progress {
   const quiet: Span[] = [];
   let fromNs = servingFromNs(view);
-  for (const span of union(view.bands)) {
+  for (const span of unionOfSpans(view.bands)) {
     if (span.fromNs > fromNs) quiet.push({ fromNs, toNs: span.fromNs });
     fromNs = Math.max(fromNs, span.toNs);
   }
@@ -39,24 +40,8 @@ export function progressWithoutFaults(view: ReportView): Progress {
   return progressIn(view, quiet);
 }
 
-interface Span {
-  readonly fromNs: number;
-  readonly toNs: number;
-}
-
-/** Merges the bands into sorted, disjoint spans. */
-function union(bands: readonly Band[]): Span[] {
-  const spans: { fromNs: number; toNs: number }[] = [];
-  for (const { fromNs, toNs } of [...bands].sort((a, b) => a.fromNs - b.fromNs)) {
-    const last = spans.at(-1);
-    if (last && fromNs <= last.toNs) last.toNs = Math.max(last.toNs, toNs);
-    else spans.push({ fromNs, toNs });
-  }
-  return spans;
-}
-
 function progressIn(view: ReportView, spans: readonly Span[]): Progress {
-  const activeNs = spans.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0);
+  const activeNs = coveredNs(spans);
   let [ok, notOk, all] = [0, 0, 0];
   for (const { endNs, outcome, operation } of view.operations) {
     if (outcome === 'open' || !spans.some(({ fromNs, toNs }) => fromNs <= endNs && endNs < toNs)) continue;
@@ -67,6 +52,6 @@ function progressIn(view: ReportView, spans: readonly Span[]): Progress {
   return {
     activeNs,
     okPerSecond: activeNs === 0 ? 0 : (ok * 1e9) / activeNs,
-    notOkRatio: all === 0 ? 0 : notOk / all,
+    notOkRatio: all === 0 ? null : notOk / all,
   };
 }

@@ -1,14 +1,14 @@
-/** Outcomes and errors as pages show them. A cas that found another value is recorded as `fail`, but nothing went wrong. */
+/** Outcomes and errors as pages show them. A refusal, as of a cas that found another value, is recorded as `fail`, but nothing went wrong. */
 import type { Operation } from '../../harness/contract/event.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { phraseIn } from '../../harness/contract/messages/index.ts';
 import { storedPhrase } from '../../harness/contract/messages/stored.ts';
-import { foundAnotherValue } from '../../harness/contract/operationError.ts';
+import { wasRefused } from '../../harness/contract/operationError.ts';
 
 export type ShownOutcome = 'ok' | 'mismatch' | 'fail' | 'info' | 'open';
 
 export function isMismatch({ completion }: Operation): boolean {
-  return completion ? foundAnotherValue(completion) : false;
+  return completion?.type === 'fail' && wasRefused(completion);
 }
 
 export function shownOutcomeOf({

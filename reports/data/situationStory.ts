@@ -4,10 +4,11 @@
  *   leader in a minority: n3 (leader) and n4 were cut off, and n1 took over after 0.4 s
  */
 import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
-import type { Op } from '../../harness/contract/event.ts';
+import { nsPerMs, type Op } from '../../harness/contract/event.ts';
 import { decodeFaultEvent } from '../../harness/contract/faultEvent.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { situationEvents, type TurnOutcome } from '../../harness/contract/situation.ts';
+import { coveredNs, faultIntervals } from '../../harness/faults/intervals.ts';
 import { decimal, listed } from './format.ts';
 import { situationTitle } from './situations.ts';
 import type { SituationSpan } from './situationSpans.ts';
@@ -34,6 +35,8 @@ const nodeFaults: readonly NodeFault[] = ['partition', 'kill', 'disk', 'pause'];
 const namesMax = 5;
 /** A shorter time without a successful write may be chance. */
 const gapMinMs = 500;
+/** A shorter pause would be shown as 0.0 s. */
+const pauseMinMs = 50;
 
 /** Undefined if the history does not record how the turn ended. */
 export function situationStory(span: SituationSpan, context: StoryContext): string | undefined {
@@ -44,7 +47,9 @@ export function situationStory(span: SituationSpan, context: StoryContext): stri
   const words = storyWords[language];
   const told = startedIn(span, outcome.entries);
   const clauses =
-    told.length === 0 ? [words.noFault] : [whatWasDone(told, context), ...reaction(outcome, told, context)];
+    told.length === 0
+      ? [words.noFault]
+      : [whatWasDone(told, context), ...reaction(outcome, told, span, context)];
   const title = situationTitle(span.name, language);
   const heading = outcome.arose ? title : `${title} (${whyNotArisen(outcome, words)})`;
   return `${heading}: ${visible(clauses.join(words.and), 300)}`;
@@ -163,7 +168,12 @@ function messagesBetween(from: readonly string[], to: readonly string[], context
 }
 
 /** Empty if nothing was observed, as in a workload without writes. */
-function reaction(outcome: TurnOutcome, told: readonly Started[], context: StoryContext): readonly string[] {
+function reaction(
+  outcome: TurnOutcome,
+  told: readonly Started[],
+  span: SituationSpan,
+  context: StoryContext,
+): readonly string[] {
   const { nodes: size, language } = context;
   const words = storyWords[language];
   const { ending, takeovers, caughtUp, writes, operations } = outcome;
@@ -171,7 +181,8 @@ function reaction(outcome: TurnOutcome, told: readonly Started[], context: Story
   // After a full restart, the length of the outage says more than the name of the leader.
   const isFullRestart = told.some((one) => nodeFaultOf(one) !== undefined && one.nodes.length >= size);
   if (caughtUp !== undefined) return [words.caughtUp, ...stall];
-  if (takeovers.length > 0 && !isFullRestart) return [takeoverClause(outcome, told, language), ...stall];
+  if (takeovers.length > 0 && !isFullRestart)
+    return [takeoverClause(outcome, told, span, language), ...stall];
   if (writes === undefined || stall.length > 0) return stall;
   if (writes.longestGapMs >= gapMinMs || isFullRestart)
     return [words.writesStopped(seconds(writes.longestGapMs, language))];
@@ -183,7 +194,12 @@ function reaction(outcome: TurnOutcome, told: readonly Started[], context: Story
 }
 
 /** The time counts from the last fault that hit the leader. A delay counts only if there was no other. */
-function takeoverClause({ takeovers }: TurnOutcome, told: readonly Started[], language: Language): string {
+function takeoverClause(
+  { takeovers }: TurnOutcome,
+  told: readonly Started[],
+  span: SituationSpan,
+  language: Language,
+): string {
   const words = storyWords[language];
   const successors = takeovers.map(({ node }) => node);
   // A list that ends in a count must not count a node twice.
@@ -193,7 +209,31 @@ function takeoverClause({ takeovers }: TurnOutcome, told: readonly Started[], la
   const hits = told.filter((one) => one.fields['leaderHit'] === true && one.atMs <= atMs);
   const cause = hits.findLast(({ fault }) => fault !== 'slow') ?? hits.at(-1);
   if (cause === undefined) return words.tookOver(node);
-  return words.tookOverAfter(node, seconds(atMs - cause.atMs, language));
+  const time = seconds(atMs - cause.atMs, language);
+  const pausedMs = pausedMsOf(node, span, cause.atMs, atMs);
+  const pause = pausedMs < pauseMinMs ? '' : words.including(seconds(pausedMs, language));
+  // Without a moment of its own, the time is read as counting from the last fault that the line tells.
+  if (groupsOf(told).at(-1)!.includes(cause)) return words.tookOverAfter(node, time) + pause;
+  const fault = nodeFaultOf(cause);
+  if (fault === undefined) return words.tookOver(node);
+  const event = `${nameList(cause.nodes, language)} ${words.nodeVerbs[fault][cause.nodes.length === 1 ? 0 : 1]}`;
+  return words.tookOverSince(node, time, event) + pause;
+}
+
+/** How long the run itself kept a node paused between two times of a turn. */
+function pausedMsOf(
+  node: string,
+  { events, startNs, endNs }: SituationSpan,
+  fromMs: number,
+  toMs: number,
+): number {
+  const pauses = faultIntervals(events, endNs)
+    .filter(({ fault, nodes }) => fault === 'pause' && nodes.includes(node))
+    .map(({ fromNs, toNs }) => ({
+      fromNs: Math.max(fromNs, startNs + fromMs * nsPerMs),
+      toNs: Math.min(toNs, startNs + toMs * nsPerMs),
+    }));
+  return coveredNs(pauses.filter(({ fromNs, toNs }) => fromNs < toNs)) / nsPerMs;
 }
 
 function nameList(names: readonly string[], language: Language): string {

@@ -32,6 +32,9 @@ const english = {
   ring: 'each node reached a different majority',
   tookOver: (node: string): string => `${node} took over`,
   tookOverAfter: (node: string, time: string): string => `${node} took over after ${time}`,
+  tookOverSince: (node: string, time: string, event: string): string =>
+    `${node} took over ${time} after ${event}`,
+  including: (time: string): string => ` (Ordeal kept it paused for ${time} of that)`,
   severalTookOver: (nodes: string): string => `${nodes} took over`,
   caughtUp: 'caught up on its return',
   writesStopped: (time: string): string => `no write succeeded for ${time}`,
@@ -69,6 +72,8 @@ export const storyWords: ByLanguage<StoryWords> = {
     ring: 'cada nodo alcanzaba una mayoría distinta',
     tookOver: (node) => `${node} tomó el relevo`,
     tookOverAfter: (node, time) => `${node} tomó el relevo tras ${time}`,
+    tookOverSince: (node, time, event) => `${node} tomó el relevo ${time} después de que ${event}`,
+    including: (time) => ` (de ese tiempo, Ordeal lo mantuvo en pausa ${time})`,
     severalTookOver: (nodes) => `${nodes} tomaron el relevo`,
     caughtUp: 'se puso al día al volver',
     writesStopped: (time) => `no hubo escrituras con éxito durante ${time}`,

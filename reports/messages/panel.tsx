@@ -24,7 +24,7 @@ import { finderOf } from './transit.ts';
 const english = {
   violation: 'What led to the violation',
   gist: (steps: number) => plural(steps, 'step'),
-  slowest: (time: string) => `The slowest operation took ${time}`,
+  slowest: (time: string) => `The slowest successful operation took ${time}`,
   time: 'Time runs downwards, and a message is drawn when it arrives.',
   causal: 'The messages are those that could have influenced the violation, without Ordeal’s own probes.',
   latest: 'The messages are the last ones of the nodes involved; messages.jsonl has more.',
@@ -44,7 +44,7 @@ const texts: ByLanguage<typeof english> = {
   es: {
     violation: 'Qué llevó a la violación',
     gist: (steps) => pluralEs(steps, 'paso'),
-    slowest: (time) => `La operación más lenta tardó ${time}`,
+    slowest: (time) => `La operación con éxito más lenta tardó ${time}`,
     time: 'El tiempo avanza hacia abajo, y cada mensaje se dibuja cuando llega.',
     causal: 'Los mensajes son los que pudieron influir en la violación, sin los sondeos de Ordeal.',
     latest: 'Los mensajes son los últimos de los nodos implicados; hay más en messages.jsonl.',

@@ -1,4 +1,5 @@
 /** When a node could first act on a message. The log has only the time at which the network delivered it. */
+import { forNode } from '../../harness/faults/intervals.ts';
 import type { Band } from '../data/bands.ts';
 import { hits, isCrash } from '../story/relevantFault.ts';
 import type { FindMessages } from './transit.ts';
@@ -26,7 +27,8 @@ export function receiptsIn(bands: readonly Band[], find: FindMessages): ReceiptN
       if (isPausedBy(band, node, atNs))
         atNs = sendsDuring(band, node).find((sentNs) => sentNs >= arrivedNs) ?? band.toNs;
     const isLost = bands.some(
-      (band) => isCrash(band) && hits(band, node) && band.fromNs <= atNs && arrivedNs < band.toNs,
+      (band) =>
+        isCrash(band) && hits(band, node) && band.fromNs <= atNs && arrivedNs < forNode(band, node).toNs,
     );
     return isLost ? Infinity : atNs;
   };

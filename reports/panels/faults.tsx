@@ -152,7 +152,7 @@ function FaultTable({ view, faults, quiet }: FaultsProps & { readonly quiet: Pro
             <td>–</td>
             <td>{duration(quiet.activeNs, view.language)}</td>
             <td>{count(quiet.okPerSecond, view.language)}</td>
-            <td>{percent(quiet.notOkRatio, 1, view.language)}</td>
+            <td>{failedText(quiet, view.language)}</td>
           </tr>
         </tbody>
       </table>
@@ -197,7 +197,11 @@ function FaultRow({
       </td>
       <td>{duration(report.activeMs * 1e6, view.language)}</td>
       <td>{measured ? count(during.okPerSecond, view.language) : '–'}</td>
-      <td>{measured ? percent(during.notOkRatio, 1, view.language) : '–'}</td>
+      <td>{failedText(during, view.language)}</td>
     </tr>
   );
+}
+
+function failedText({ notOkRatio }: Progress, language: Language | undefined): string {
+  return notOkRatio === null ? '–' : percent(notOkRatio, 1, language);
 }

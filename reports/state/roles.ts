@@ -1,5 +1,6 @@
 /** Turns the nodes' states into periods with one role and term, and finds the time without a leader. */
 import type { NodeState, RaftState } from '../../harness/contract/trace.ts';
+import { forNode } from '../../harness/faults/intervals.ts';
 import type { Band } from '../data/bands.ts';
 import { hits, isCrash } from '../story/relevantFault.ts';
 
@@ -20,7 +21,9 @@ export function outageAt(
   node: string,
   timeNs: number,
 ): 'down' | 'paused' | undefined {
-  const active = bands.filter((band) => band.fromNs <= timeNs && timeNs < band.toNs && hits(band, node));
+  const active = bands.filter(
+    (band) => band.fromNs <= timeNs && timeNs < forNode(band, node).toNs && hits(band, node),
+  );
   if (active.some(isCrash)) return 'down';
   return active.some(({ fault }) => fault === 'pause') ? 'paused' : undefined;
 }
@@ -32,7 +35,7 @@ export function periodsOf(
   allBands: readonly Band[],
   endNs: number,
 ): readonly Period[] {
-  const bands = allBands.filter((band) => hits(band, node));
+  const bands = allBands.filter((band) => hits(band, node)).map((band) => forNode(band, node));
   const changes = [
     ...bands.flatMap(({ fromNs, toNs }) => [fromNs, toNs]).map((timeNs) => ({ timeNs, raft: undefined })),
     ...states.filter((one) => one.node === node),

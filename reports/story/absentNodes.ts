@@ -7,6 +7,7 @@
  */
 import type { Json } from '../../harness/base/json.ts';
 import type { CheckedHistory } from '../data/anomalies.ts';
+import { forNode } from '../../harness/faults/intervals.ts';
 import { activeIn } from '../data/bands.ts';
 import { finderOf, isBetweenNodes, isResponse, transitsOf } from '../messages/transit.ts';
 import { syncDueNs } from './context.ts';
@@ -120,7 +121,7 @@ function isOverdue({ config, bands }: Run, fromNs: number, toNs: number): boolea
 }
 
 function crashesOf(node: string, { bands }: Run): Run['bands'] {
-  return bands.filter((band) => isCrash(band) && hits(band, node));
+  return bands.filter((band) => isCrash(band) && hits(band, node)).map((band) => forNode(band, node));
 }
 
 function missesAt(node: string, run: Run): readonly Miss[] {

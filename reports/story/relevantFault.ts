@@ -2,6 +2,7 @@
  * Finds the fault that is relevant to a witness. It must have hit a node that had the value or should have had it, at a
  * time when it could affect that value. Being the run's most recent fault is not enough.
  */
+import { forNode } from '../../harness/faults/intervals.ts';
 import { activeIn, heldDown, type Band } from '../data/bands.ts';
 import { endOf, isolationOf, isRead, replicationNs } from './observations.ts';
 import { observationsOf, type Loss, type Observation, type StaleRead, type Witness } from './witness.ts';
@@ -173,7 +174,8 @@ function restart(
   if (band === undefined) return undefined;
   // The node responded, so it had restarted by then, even if the request was sent while it was down.
   const { startNs, endNs } = later.operation;
-  const gapNs = Math.max(0, (band.toNs < startNs ? startNs : endNs) - band.toNs);
+  const { toNs } = forNode(band, later.node);
+  const gapNs = Math.max(0, (toNs < startNs ? startNs : endNs) - toNs);
   return { ...related(band, later.node, later), when: 'before', gapNs };
 }
 
@@ -186,13 +188,15 @@ function crashInIsolation(read: Observation, bands: readonly Band[]): RelevantFa
 }
 
 function activeDuring(subject: Observation, bands: readonly Band[]): RelevantFault | undefined {
-  const band = bands.find((each) => hits(each, subject.node) && timingOf(each, subject).when === 'during');
+  const band = bands.find(
+    (each) => hits(each, subject.node) && timingOf(forNode(each, subject.node), subject).when === 'during',
+  );
   return band && related(band, subject.node, subject);
 }
 
 export function related(band: Band, node: string | undefined, subject: Observation): RelevantFault {
   const targets = band.cutOff.length > 0 ? band.cutOff : band.nodes;
-  return { band, node: node ?? targets[0], subject, ...timingOf(band, subject) };
+  return { band, node: node ?? targets[0], subject, ...timingOf(forNode(band, node), subject) };
 }
 
 /** The start of a fault follows from how long it took to inject, which is rounded to a millisecond. */

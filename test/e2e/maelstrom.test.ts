@@ -168,7 +168,10 @@ describe('a program written for Maelstrom', () => {
     );
     assert.ok(operations.length > 0, stderr);
     assert.deepEqual(unlogged, []);
-    assert.match(readFileSync(join(made, 'report.html'), 'utf8'), /<h2>The slowest operation took /);
+    assert.match(
+      readFileSync(join(made, 'report.html'), 'utf8'),
+      /<h2>The slowest successful operation took /,
+    );
   });
 
   itLong('may be a script that opens its output by name', async () => {

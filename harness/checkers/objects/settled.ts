@@ -1,6 +1,6 @@
 /**
- * The time that replicas took to converge: from the last nemesis event, when all faults are healed, until every node
- * has returned the final value. This is an upper bound, since convergence is only observed through reads.
+ * When the replicas had converged: by then, every node had returned the final value. This is an upper bound, since
+ * convergence is only observed through reads.
  */
 import type { History } from '../../history/columns/history.ts';
 import { noEvent } from '../../history/columns/operations.ts';
@@ -10,12 +10,11 @@ import { lastPerNode, quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
 
 /**
- * In nanoseconds. Null if no key was read at two nodes after its last update, if the nodes disagree at the end, or if
- * there were no faults. O(n log n) in operations.
+ * On the history's clock. Null if no key was read at two nodes after its last update, if the nodes disagree at the end, or
+ * if nothing was healed. O(n log n) in operations.
  */
-export function settledNs(history: History, spec: SequentialSpec): number | null {
-  const healed = healedAt(history);
-  if (healed === null) return null;
+export function settledAtNs(history: History, spec: SequentialSpec): number | null {
+  if (history.lastNemesisEvent === noEvent) return null;
   const names = new ResponseNames(history, spec);
   let latest: number | null = null;
   for (const rows of rowsByKey(history, spec)) {
@@ -25,9 +24,9 @@ export function settledNs(history: History, spec: SequentialSpec): number | null
     if (last.length < 2) continue;
     const [agreed = 0] = last;
     if (last.some((row) => names.of(row) !== names.of(agreed))) return null;
-    latest = Math.max(latest ?? 0, agreementOf(history, names, reads, agreed) - healed);
+    latest = Math.max(latest ?? 0, agreementOf(history, names, reads, agreed));
   }
-  return latest === null ? null : Math.max(0, latest);
+  return latest;
 }
 
 /** The earliest time by which every node has returned the agreed value and no later read returns another. */
@@ -44,12 +43,6 @@ function agreementOf(
   for (const row of inOrder.slice(lastOther + 1))
     if (!firstOfNode.has(nodeOf(history, row))) firstOfNode.set(nodeOf(history, row), completion[row] ?? 0);
   return timeOf(history, Math.max(...firstOfNode.values()));
-}
-
-/** The time of the last nemesis event, or null if there was none. */
-function healedAt(history: History): number | null {
-  const last = history.lastNemesisEvent;
-  return last === noEvent ? null : timeOf(history, last);
 }
 
 function timeOf({ events }: History, event: number): number {

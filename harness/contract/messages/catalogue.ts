@@ -46,6 +46,7 @@ import { stateMessages } from './areas/state.ts';
 import { systemMessages } from './areas/system.ts';
 import { testFunctionMessages } from './areas/testFunction.ts';
 import { unitMistakeMessages } from './areas/unitMistake.ts';
+import { untestedMessages } from './areas/untested.ts';
 import { verdictMessages } from './areas/verdict.ts';
 import { warningMessages } from './areas/warning.ts';
 import { wrongRefusalMessages } from './areas/wrongRefusal.ts';
@@ -100,6 +101,7 @@ const entries = {
   ...stateMessages,
   ...systemMessages,
   ...testFunctionMessages,
+  ...untestedMessages,
   ...verdictMessages,
   ...warningMessages,
   ...wrongRefusalMessages,

@@ -24,6 +24,7 @@ const held: Results = {
   operations: { ok: 5, fail: 0, info: 0 },
   figures: {
     convergedMs: 120,
+    convergedSince: 'last-fault',
     lost: 0,
     staleReads: null,
     whyNot: { staleReads: 'only reads of single values have an age' },

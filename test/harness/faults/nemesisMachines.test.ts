@@ -1,11 +1,10 @@
 /** The nemesis and machine faults: clock jumps, clock drift and disk damage. */
 import assert from 'node:assert/strict';
-import { faultReports, faultWarnings } from '../../../harness/faults/faultReports.ts';
+import { faultReports } from '../../../harness/faults/faultReports.ts';
 import type { NemesisEvent, Op } from '../../../harness/contract/event.ts';
 import { Nemesis } from '../../../harness/faults/nemesis.ts';
 import type { ClusterAction } from '../../../harness/contract/runtime.ts';
 import type { NodeId } from '../../../harness/base/ids.ts';
-import { english } from '../../english.ts';
 import { entry, n1, n2, nodes as five } from './toyCluster.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 
@@ -106,14 +105,9 @@ describe('the nemesis and disks', () => {
     });
   });
 
-  it('counts the fault as effective only if something was damaged', () => {
-    const config = { faults: ['disk'] };
-    const withDamage = reported(eventsOf([n2]));
-    assert.equal(faultReports(withDamage, config)['disk']?.effective, true);
-    const withoutDamage = reported(eventsOf([]));
-    assert.deepEqual(english(faultWarnings(withoutDamage, faultReports(withoutDamage, config))), [
-      'the fault disk had no effect, although it was injected once',
-    ]);
+  it('counts the fault as effective even if nothing was damaged, because its nodes were down', () => {
+    for (const damaged of [[n2], []])
+      assert.equal(faultReports(reported(eventsOf(damaged)), { faults: ['disk'] })['disk']?.effective, true);
   });
 
   it('applies the most destructive of the faults that take a node down', () => {

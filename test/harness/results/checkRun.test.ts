@@ -244,7 +244,7 @@ describe('checking a run', () => {
     const healed: Op = { index: 99, timeNs: 0, process: 'nemesis', type: 'info', f: 'heal', value: null };
     const parts = [...agreed.slice(0, 2), healed, ...agreed.slice(2)];
     const all = { history: parts.map((op, index) => ({ ...op, index })) };
-    assert.equal(checkRun(input({ convergence: good }, { claims, ...all })).figures?.convergedMs, 42);
+    assert.equal(checkRun(input({ convergence: good }, { claims, ...all })).figures?.convergedMs, 20);
     const whyMissing = (run: CheckRunInput): string | undefined => checkRun(run).figures?.whyNot?.convergedMs;
     assert.equal(whyMissing(input({ convergence: unsure }, { claims, ...all })), unsure.reason);
     assert.equal(

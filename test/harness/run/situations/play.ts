@@ -5,10 +5,12 @@ import { judgeTrial, simulatePlan } from '../../../../harness/campaign/trials/tr
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { faultEventsIn, type FaultEvent } from '../../../../harness/contract/faultEvent.ts';
+import type { Recorded } from '../../../../harness/contract/recorded.ts';
 import type { Results } from '../../../../harness/contract/results.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import type { NodeView } from '../../../../harness/contract/watcher.ts';
 import { planRun } from '../../../../harness/engine/plan.ts';
+import type { JudgedPlan } from '../../../../harness/results/judge.ts';
 import { Runner } from '../../../../harness/run/runner.ts';
 import type { RunnerOptions } from '../../../../harness/run/runnerOptions.ts';
 import { quietPersonality } from '../../../../harness/simulator/personality.ts';
@@ -19,6 +21,8 @@ export interface Played {
   readonly history: readonly Op[];
   readonly events: readonly FaultEvent[];
   readonly results: Results;
+  readonly plan: JudgedPlan;
+  readonly recorded: Recorded;
 }
 
 /** With `only`, that situation is repeated for five seconds. `isLive` gives the run what it has on real processes. */
@@ -38,6 +42,8 @@ export function play(settings: RunSettings, only?: string, isLive = false): Play
     history,
     events: faultEventsIn(history),
     results: judgeTrial(plan, simulated),
+    plan,
+    recorded: simulated,
   };
 }
 

@@ -1,0 +1,39 @@
+/** What a run left untested, and what would test it. */
+import { entry, type Texts } from '../message.ts';
+
+export const untestedMessages = {
+  'untested-partition': entry({ en: () => 'network partitions', es: () => 'particiones de red' }),
+  'untested-kill': entry({ en: () => 'crashes', es: () => 'caídas' }),
+  'untested-pause': entry({ en: () => 'paused nodes', es: () => 'nodos en pausa' }),
+  'untested-disk': entry({ en: () => 'power loss', es: () => 'cortes de corriente' }),
+  'untested-clock': entry({ en: () => 'clock skew', es: () => 'desfase de relojes' }),
+  'untested-membership': entry({ en: () => 'changes of membership', es: () => 'cambios de miembros' }),
+  'untested-locks': entry({ en: () => 'locks', es: () => 'cerrojos' }),
+  'untested-stock': entry({ en: () => 'sales from a stock', es: () => 'ventas de existencias' }),
+  'untested-transactions': entry({ en: () => 'transactions', es: () => 'transacciones' }),
+  'untested-failover': entry({ en: () => 'a change of leader', es: () => 'un cambio de líder' }),
+  'untested-situations': entry<Texts<'count' | 'planned'>>({
+    en: ({ count, planned }) => `${count} of the ${planned} planned situations`,
+    es: ({ count, planned }) => `${count} de las ${planned} situaciones previstas`,
+  }),
+  'to-test-situations': entry({
+    en: () => 'a longer --time-limit, or another --seed',
+    es: () => 'un --time-limit mayor, u otra --seed',
+  }),
+  'to-test-syncs': entry({
+    en: () => '"survivesPowerLoss": true in submission.json',
+    es: () => '"survivesPowerLoss": true en submission.json',
+  }),
+  'to-test-failover-one-writer': entry({
+    en: () => 'remove "writes" from "api", if another node can take over',
+    es: () => 'quita "writes" de "api", si otro nodo puede tomar el relevo',
+  }),
+  'to-test-failover-by-default': entry({
+    en: () => 'leave out --faults, --schedule and --time-limit',
+    es: () => 'omite --faults, --schedule y --time-limit',
+  }),
+  'to-test-failover-no-leader': entry({
+    en: () => 'a "leader" route in "api", so that Ordeal can find the leader',
+    es: () => 'una ruta "leader" en "api", para que Ordeal encuentre al líder',
+  }),
+};

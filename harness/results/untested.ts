@@ -1,0 +1,119 @@
+/** What a run leaves untested of its system's claim, and how to test it. It never affects the verdict. */
+import { testsReferenceModel } from '../contract/config.ts';
+import { listOf, message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
+import type { Ledger, Results, Untested } from '../contract/results.ts';
+import type { FaultKind } from '../contract/system.ts';
+import { possibleAmong } from '../faults/index.ts';
+import { witnessesOfFault, tookEffect } from './evidence/faults.ts';
+import { leftOutFaults } from './evidence/links.ts';
+import type { RunFacts } from './evidence/scene.ts';
+
+/** Each kind with the fault that tests it. A slow or lossy link does little that a partition does not. */
+const kindFaults = {
+  partitions: 'partition',
+  crashes: 'kill',
+  pauses: 'pause',
+  disks: 'disk',
+  clocks: 'clock',
+  members: 'membership',
+} as const satisfies Partial<Record<FaultKind, string>>;
+
+/** The levels that only one kind of object can show, each with a workload that has such objects. */
+const objectLevels = [
+  { level: 'serializable', objects: 'transactions', workload: 'list-append' },
+  { level: 'mutual-exclusion', objects: 'locks', workload: 'lock' },
+  { level: 'never-oversold', objects: 'stock', workload: 'inventory' },
+] as const;
+
+/** The warnings that say the same as an entry. */
+const repeatedBy: Readonly<Record<string, Untested['code']>> = {
+  'syncs-untested': 'syncs',
+  'syncs-left-out': 'faults',
+};
+
+type Run = Pick<RunFacts, 'config' | 'model' | 'defaultFaults'>;
+type Findings = Pick<Results, 'failover' | 'situations'> & {
+  readonly guarantee: Pick<Results['guarantee'], 'instead'>;
+};
+
+/** For one run, or for a campaign with the sum of its ledgers. A directed test claims nothing beyond its steps. */
+export function untestedIn(run: Run, ledger: Ledger, findings: Findings): readonly Untested[] {
+  if (run.config.test !== undefined) return [];
+  return [
+    ...untestedFailover(findings),
+    ...untestedSyncs(run),
+    // What a database can be given depends on its machine (engine/run.ts).
+    ...(run.config.system === undefined ? untestedFaults(claimedFaults(run, ledger)) : []),
+    ...untestedSituations(findings),
+    ...untestedLevels(run, findings),
+  ];
+}
+
+/** One entry for those of these faults that stand for a kind. */
+export function untestedFaults(names: readonly string[]): readonly Untested[] {
+  const faults = Object.values(kindFaults).filter((fault) => names.includes(fault));
+  if (faults.length === 0) return [];
+  const kinds = faults.map((fault) => message(`untested-${fault}`));
+  return [entry('faults', listOf(kinds, 'and'), `--faults ${faults.join(',')}`)];
+}
+
+/** For a text that shows `untested`. The results must not have been translated yet. */
+export function withoutUntestedWarnings<Shown extends Pick<Results, 'warnings' | 'coded' | 'untested'>>(
+  results: Shown,
+): Shown {
+  const { coded = [], untested = [], warnings } = results;
+  const told = coded.filter(({ code }) => untested.some((one) => one.code === repeatedBy[code]));
+  return { ...results, warnings: warnings.filter((warning) => !told.some(({ text }) => text === warning)) };
+}
+
+/** The faults that the system claims to survive and that could reach it, but of whose kind none took effect. */
+function claimedFaults(run: Run, ledger: Ledger): readonly string[] {
+  const { config, model } = run;
+  const wasSeen = (fault: string): boolean =>
+    witnessesOfFault(fault).every((witness) => witness in ledger) && tookEffect(fault, ledger);
+  const claimed = model?.survives(config.options) ?? [];
+  const missing = Object.entries(kindFaults).flatMap(([kind, fault]) => {
+    // A power loss is also a crash.
+    const isTested = wasSeen(fault) || (fault === 'kill' && wasSeen(kindFaults.disks));
+    return claimed.some((one) => one === kind) && !isTested ? [fault] : [];
+  });
+  const leftOut = leftOutFaults(run, ledger);
+  return possibleAmong(config.nodes, missing).filter((fault) => !leftOut.includes(fault));
+}
+
+/** A kill leaves unsynced writes in place, so it says nothing about the syncs of a program that keeps its data. */
+function untestedSyncs({ config: { submission, maelstrom, faults } }: Run): readonly Untested[] {
+  const isDurable = submission ? submission.manifest.durable !== false : maelstrom?.isDurable === true;
+  const isClaimed = (submission?.manifest ?? maelstrom)?.survivesPowerLoss === true;
+  if (!isDurable || isClaimed || faults.includes(kindFaults.disks)) return [];
+  return [entry('syncs', message('untested-disk'), message('to-test-syncs'))];
+}
+
+function untestedFailover({ failover }: Findings): readonly Untested[] {
+  const reason = failover?.untested;
+  // A system with a fixed leader claims no failover, and one that kept its leader was tested.
+  if (reason === undefined || reason === 'fixed-leader' || reason === 'kept') return [];
+  const remedy = reason === 'one-writer' || reason === 'no-leader' ? reason : 'by-default';
+  return [entry('failover', message('untested-failover'), message(`to-test-failover-${remedy}`))];
+}
+
+function untestedSituations({ situations = {} }: Findings): readonly Untested[] {
+  const planned = Object.values(situations);
+  const count = planned.filter(({ arose }) => arose === 0).length;
+  if (count === 0) return [];
+  const what = message('untested-situations', { count, planned: planned.length });
+  return [entry('situations', what, message('to-test-situations'))];
+}
+
+/** A program inherits the claim of its model, but need not have the model's other kinds of object. */
+function untestedLevels({ config }: Run, { guarantee }: Findings): readonly Untested[] {
+  const missing = objectLevels.filter(({ level }) => guarantee.instead?.[level]?.length === 0);
+  if (missing.length === 0 || !testsReferenceModel(config)) return [];
+  const kinds = missing.map(({ objects }) => message(`untested-${objects}`));
+  const names = missing.map(({ workload }) => workload);
+  return [entry('levels', listOf(kinds, 'and'), phrase`--workload ${listOf(names, 'or')}`)];
+}
+
+function entry(code: Untested['code'], what: Phrase, how: Phrase): Untested {
+  return withCoded({ code, what, how });
+}

@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import type { Json } from '../../../harness/base/json.ts';
+import { faultIntervals, forNode } from '../../../harness/faults/intervals.ts';
+
+const intervalsOf = (...events: [number, string, Json][]) =>
+  faultIntervals(
+    events.map(([timeNs, f, value], index) => ({
+      index,
+      timeNs,
+      process: 'nemesis',
+      type: 'info',
+      f,
+      value,
+    })),
+    100,
+  );
+
+describe('the intervals of faults', () => {
+  const kill = { entry: 0, nodes: ['n1', 'n2'], changed: true };
+  const failed = { problems: ['start: no'], notStarted: ['n2'] };
+  const backOf = (...events: [number, string, Json][]) => {
+    const [crash] = intervalsOf([10, 'start-kill', kill], ...events);
+    return kill.nodes.map((node) => forNode(crash, node).toNs);
+  };
+
+  it('keep only the node down whose restart is slow or fails', () => {
+    assert.deepEqual(backOf([20, 'stop-kill', kill], [30, 'node-ready', { node: 'n2' }]), [20, 30]);
+    const notReady = { node: 'n2', ...failed };
+    assert.deepEqual(backOf([20, 'stop-kill', kill], [30, 'node-not-ready', notReady]), [20, 100]);
+    assert.deepEqual(backOf([20, 'stop-kill', { ...kill, ...failed }], [50, 'heal', failed]), [20, 100]);
+  });
+
+  it('end that time with the next restart that succeeds', () => {
+    const stop: [number, string, Json] = [20, 'stop-kill', { ...kill, ...failed }];
+    assert.deepEqual(backOf(stop, [50, 'heal', {}]), [20, 50]);
+    const again = { entry: 1, nodes: ['n2'], changed: true };
+    assert.deepEqual(backOf(stop, [30, 'start-kill', again], [40, 'stop-kill', again]), [20, 40]);
+  });
+
+  it('include the isolation of a node for the final reads, but no fault whose actions all failed', () => {
+    const intervals = intervalsOf(
+      [10, 'start-pause', { entry: 0, changed: false, problems: ['gone'] }],
+      [60, 'reads-without', { nodes: ['n2'] }],
+      [70, 'reads-without', { nodes: [] }],
+    );
+    assert.deepEqual(
+      intervals.map(({ fault, nodes, fromNs, toNs }) => [fault, nodes, fromNs, toNs]),
+      [['reads-without', ['n2'], 60, 70]],
+    );
+  });
+});

@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict';
+import { localized, message, withCoded } from '../../../harness/contract/messages/index.ts';
+import type { UntestedReason } from '../../../harness/contract/failover.ts';
+import type { RunSettings } from '../../../harness/contract/runOptions.ts';
+import { resultsOf } from '../../../harness/engine/results.ts';
+import { untestedIn, withoutUntestedWarnings } from '../../../harness/results/untested.ts';
+import { defaultConfig } from '../run/defaultConfig.ts';
+import { play } from '../run/situations/play.ts';
+
+function untestedWith(settings: RunSettings, language = 'en'): Record<string, string> {
+  const { plan, recorded } = play({ nodes: 3, rate: 20, timeLimit: 6, ...settings }, undefined, true);
+  const { untested } = localized(resultsOf(plan, recorded), language);
+  return Object.fromEntries(untested.map(({ code, what, how }) => [code, `${what}: ${how}`]));
+}
+
+describe('what a run did not test', () => {
+  it('has the claimed faults that took no effect, until their flag is given', () => {
+    const { faults } = untestedWith({ faults: 'partition,disk' });
+    assert.equal(
+      faults,
+      'paused nodes, clock skew and changes of membership: --faults pause,clock,membership',
+    );
+    assert.match(
+      untestedWith({ faults: 'pause,clock,membership', timeLimit: 20 }, 'es').faults,
+      /^particiones de red, caídas y cortes de corriente: --faults partition,kill,disk$/,
+    );
+  });
+
+  it('has no fault that a single node cannot have', () => {
+    assert.doesNotMatch(untestedWith({ nodes: 1, faults: 'kill' }).faults, /partition/);
+  });
+
+  it('names workloads that check the other levels of the claim', () => {
+    const idle = { set: ['reads=follower'], faults: 'none', timeLimit: 1 };
+    const { levels } = untestedWith(idle);
+    assert.equal(
+      levels,
+      'transactions, locks and sales from a stock: --workload list-append, lock or inventory',
+    );
+    const objects = { 'list-append': /transactions/, lock: /locks/, inventory: /stock/ };
+    for (const [workload, name] of Object.entries(objects))
+      assert.doesNotMatch(untestedWith({ ...idle, workload }).levels ?? '', name);
+  });
+
+  it('counts the situations that the run did not reach', () => {
+    assert.match(
+      untestedWith({ timeLimit: 15, rate: 3 }).situations,
+      /^\d+ of the \d+ planned situations: a longer --time-limit/,
+    );
+  });
+
+  it('gives a program the field for power losses in place of the warning, and no level of its model', () => {
+    const submission = { folder: '.', manifest: { name: 'a', model: 'raft', run: ['node'] } };
+    const config = { ...defaultConfig, faults: [], submission };
+    const findings = { guarantee: { instead: { 'mutual-exclusion': [] } } };
+    const untested = untestedIn({ config }, {}, findings);
+    assert.deepEqual(
+      untested.map(({ what, how }) => [what, how]),
+      [['power loss', '"survivesPowerLoss": true in submission.json']],
+    );
+    const results = withCoded({ warnings: [message('syncs-untested'), 'other'] });
+    assert.deepEqual(withoutUntestedWarnings({ ...results, untested }).warnings, ['other']);
+    assert.deepEqual(untestedIn({ config: { ...config, test: 'leader-lost' } }, {}, findings), []);
+  });
+
+  it('has failover only if the system claims one', () => {
+    const codesFor = (untested: UntestedReason) =>
+      untestedIn({ config: defaultConfig }, {}, { guarantee: {}, failover: { leaderChanges: 0, untested } });
+    assert.deepEqual(codesFor('fixed-leader'), []);
+    assert.match(codesFor('own-timing')[0].how, /^leave out --faults, --schedule and --time-limit$/);
+  });
+});
