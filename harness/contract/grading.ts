@@ -2,6 +2,7 @@
  * The types of grading. A rubric lists what is tested and what it is worth; a gradebook records the results.
  * Grades follow from the rubric and the trials alone (grading/scoring/mark.ts).
  */
+import type { Disturbance } from './disturbance.ts';
 import type { Guarantee } from './guarantee.ts';
 import type { Coded } from './messages/message.ts';
 import type { StoredDecisions } from './storedDecisions.ts';
@@ -172,6 +173,8 @@ export interface GradedTrial extends Coded {
   readonly why?: Text;
   /** For an inconclusive trial, if it is known. */
   readonly cause?: Cause;
+  /** What happened to its real run from outside. The trial is then `disturbed`, unless it has a violation that they cannot explain. */
+  readonly disturbances?: readonly Disturbance[];
   /** Found when it ended. Absent if there are none. */
   readonly doubts?: readonly Doubt[];
   /** For a violation, by language: the broken guarantee, the likely cause and the fix. */
@@ -200,6 +203,7 @@ export interface Doubt {
  * - `disk`, `folder`: the folder `name` was full, or programs could not be written or run in it;
  * - `limit`, `network`, `sandbox`, `overload`: the machine ran out of something else, could not download, could not
  *   isolate the program, or was too busy;
+ * - `disturbance`: Ordeal was suspended, or a process was lost, which the program may have caused;
  * - `machine`: any other error of the machine;
  * - `build`: the build failed, and nothing shows whose fault that is;
  * - `link`: the submission links into another;
@@ -220,6 +224,7 @@ export interface Cause {
     | 'network'
     | 'sandbox'
     | 'overload'
+    | 'disturbance'
     | 'machine'
     | 'build'
     | 'adapter'

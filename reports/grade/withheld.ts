@@ -99,6 +99,12 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
     because: () => ({ en: 'this machine was overloaded', es: 'esta máquina estaba sobrecargada' }),
     remedy: { en: 'Lower --jobs, and grade again', es: 'Reduce --jobs y vuelve a calificar' },
   },
+  disturbance: {
+    remedy: {
+      en: 'Grade again, with fewer --jobs if memory is short. If the program itself is the cause, add a decision',
+      es: 'Vuelve a calificar, con menos --jobs si falta memoria. Si la causa es el propio programa, añade una decisión',
+    },
+  },
   build: {
     remedy: {
       en: "Read the build's output in the report. Repair this machine and grade again, or add a decision",

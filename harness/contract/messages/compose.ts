@@ -69,6 +69,12 @@ export function quotationsIn(phrase: Phrase): string {
   return (args['parts'] as readonly Phrase[]).map(quotationsIn).join(args['separator'] as string);
 }
 
+/** The messages that a phrase is made of, outermost first. */
+export function messagesIn(phrase: Phrase): readonly Message[] {
+  if (typeof phrase === 'string') return [];
+  return [phrase, ...Object.values(phrase.args).flat().filter(isMessage).flatMap(messagesIn)];
+}
+
 export function mapPhrases(args: Message['args'], change: (phrase: Phrase) => Phrase): Message['args'] {
   const changed = (argument: Argument): Argument => {
     if (Array.isArray(argument)) return argument.map(change);

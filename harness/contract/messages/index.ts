@@ -8,7 +8,7 @@ import { catalogue } from './catalogue.ts';
 import { makerOf, mapPhrases } from './compose.ts';
 import { inEnglish, phraseOf, type Coded, type Entry, type Message, type Phrase } from './message.ts';
 
-export { joined, listOf, phrase, quotationsIn, rewritten } from './compose.ts';
+export { joined, listOf, messagesIn, phrase, quotationsIn, rewritten } from './compose.ts';
 export {
   distinct,
   inEnglish,

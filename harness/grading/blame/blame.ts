@@ -3,12 +3,14 @@
  * the machine works, it has what the program needs, and every complaint about it is refuted. In doubt the grade is
  * withheld, because a withheld item gets a second look and a zero does not.
  */
+import { outsideSignalOf } from '../../contract/disturbance.ts';
 import { message, quotationsIn, type Phrase } from '../../contract/messages/index.ts';
 import { errorLineIn } from '../../text/errorLine.ts';
 import type { Tool } from '../toolchain/tools.ts';
 import {
   absentMember,
   absentModule,
+  disturbedBy,
   machineFailed,
   notInstalled,
   sandboxFailed,
@@ -82,16 +84,15 @@ export function outsideCauseOf(
   return stage === 'build' && !explainsBuild(failure, program) ? unexplainedBuild : undefined;
 }
 
-/** What the kernel sends when memory or a quota runs out. A limit of the sandbox is an ending of its own. */
-const limitSignals: readonly string[] = ['SIGKILL', 'SIGXCPU', 'SIGXFSZ'];
-/** How a shell reports that its child got SIGKILL. */
-const killedChildCode = 137;
+/** What the kernel sends when a quota runs out. A limit of the sandbox is an ending of its own. */
+const limitSignals: readonly string[] = ['SIGXCPU', 'SIGXFSZ'];
 
 function outsideEnding({ ending, output }: StagedFailure): Withholding | undefined {
   if (ending.kind === 'signal' && limitSignals.includes(ending.signal))
     return machineFailed(message('killed-by', { signal: ending.signal }), 'limit');
-  if (ending.kind === 'exit' && ending.code === killedChildCode)
-    return machineFailed(message('exited', { code: ending.code }), 'limit');
+  // A run records the nodes that were killed, but not a build.
+  const signal = outsideSignalOf(ending);
+  if (signal !== undefined) return disturbedBy(message('loss.killed', { signal }));
   if (ending.kind !== 'no-interpreter') return undefined;
   return machineFailed(message('interpreter-failed', { interpreter: 'Python', error: errorLineIn(output) }));
 }

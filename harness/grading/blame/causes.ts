@@ -116,6 +116,11 @@ export const unexplainedBuild: Withholding = {
   cause: { kind: 'build' },
 };
 
+/** `what` says what was suspended or lost. */
+export function disturbedBy(what: Phrase): Withholding {
+  return { why: inEveryLanguage(message('trial-disturbed', { what })), cause: { kind: 'disturbance' } };
+}
+
 export const overloaded: Withholding = {
   why: {
     en: 'the grading machine was overloaded, so the result is unreliable',

@@ -16,6 +16,7 @@ import {
   stateEvidence,
   type SimulatedFinding,
 } from '../trials/outcome.ts';
+import { killBehind } from './losses.ts';
 import { searchCrashOf } from './searchCrash.ts';
 
 /** One run in virtual time: a directed test, or a seed with random faults. */
@@ -52,6 +53,7 @@ export interface SimFinding
       | 'brokenPromise'
       | 'crashOutput'
       | 'failedStepOf'
+      | 'disturbances'
     > {
   /** The run as `sim` counts it. */
   readonly trial: Trial;
@@ -70,6 +72,7 @@ export type SimWorkers = Pick<WorkerPool<SimTask, SimFinding>, 'add' | 'close' |
 export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFinding, 'options'> {
   const results = judgeTrial(plan, simulated);
   const { internalFailure } = results;
+  const kill = killBehind(internalFailure);
   const outcome =
     plan.config.test === searchName && internalFailure?.kind === 'crash'
       ? searchCrashOf(
@@ -90,6 +93,7 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
     calls: simulated.calls ?? 0,
     isOverCallLimit: simulated.isOverCallLimit === true,
     ...(simulated.storm !== undefined && { storm: simulated.storm }),
+    ...(kill && { disturbances: [kill] }),
     ...(results.coded && { coded: results.coded }),
   };
 }

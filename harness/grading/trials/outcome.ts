@@ -2,6 +2,7 @@
 import { leftBehindAdvice, stallAdvice } from '../../../reports/grade/stall.ts';
 import { expectations, expectedIn } from '../../checkers/expectations.ts';
 import { brokenPromiseIn } from '../../checkers/promises/record.ts';
+import { describeDisturbances, type Disturbance } from '../../contract/disturbance.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
 import { stallKind, type Gap, type Results } from '../../contract/results.ts';
@@ -14,11 +15,10 @@ import { testsAvailability } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { measuredPace, paceTests } from '../../directed/measuredPace.ts';
 import { outsideCauseOf, type Circumstances } from '../blame/blame.ts';
-import { diskFull, overloaded } from '../blame/causes.ts';
+import { diskFull, disturbedBy, overloaded } from '../blame/causes.ts';
 import type { PlannedTrial } from './plan.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import { operationsOf, type Op } from '../../contract/event.ts';
-import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { decodeError } from '../../contract/operationError.ts';
 import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 import { failureOf } from '../blame/failure.ts';
@@ -52,7 +52,7 @@ export interface Observations {
   /** Whether a read returned a written value; null if the workload has no reads. */
   readonly sawWritten: boolean | null;
   /** Whether the machine was overloaded during the run. */
-  readonly isDisturbed: boolean;
+  readonly isOverloaded: boolean;
   /** Whether the work on other submissions may have slowed the run, even if no overload was measured. */
   readonly isCrowded?: boolean;
   /** A folder whose disk was full at some moment of the run. */
@@ -64,7 +64,10 @@ export interface Observations {
 type Trial = Pick<PlannedTrial, 'hasFaults' | 'options'>;
 
 export function outcomeOf(trial: Trial, results: Results, observed: Observations): TrialFinding {
-  const finding = allowingForCrowd(trial, results, observed);
+  const { disturbances = [] } = results;
+  // Even a pass is not earned by a run that may have tested less than it says.
+  const isVoid = disturbances.length > 0 && standingOf(results) !== 'violated';
+  const finding = isVoid ? disturbedFinding(disturbances) : allowingForCrowd(trial, results, observed);
   // On a full disk, a correct program can neither start nor keep what it is given.
   if (observed.fullFolder !== undefined && finding.outcome !== 'held')
     return { outcome: 'disturbed', ...diskFull(observed.fullFolder) };
@@ -72,6 +75,10 @@ export function outcomeOf(trial: Trial, results: Results, observed: Observations
   if (internalFailure === undefined || finding.outcome !== 'violated') return finding;
   const isOnlyFault = classify(trial, withoutFailure(results), observed).outcome === 'held';
   return isOnlyFault ? { ...finding, brokenInvariant: internalFailure.kind } : finding;
+}
+
+export function disturbedFinding(disturbances: readonly Disturbance[]): TrialFinding {
+  return { outcome: 'disturbed', ...disturbedBy(describeDisturbances(disturbances)) };
 }
 
 export interface SimulatedFinding extends TrialFinding {
@@ -95,7 +102,7 @@ export function simulatedOutcomeOf(
   if (failure !== undefined && fatalFailures.includes(failure.kind))
     return { outcome: 'undecided', cutShort: phraseOf(failure, failure.explanation) };
   if (test !== undefined) {
-    const observed = { sawWritten: showsUpdate(History.of(history)), isDisturbed: false };
+    const observed = { sawWritten: showsUpdate(History.of(history)), isOverloaded: false };
     // In virtual time, a missed deadline is no bad luck.
     const { isLate: _, ...finding } = outcomeOf({ hasFaults: false, options: { test } }, results, observed);
     return finding.outcome === 'undecided' && hasRefusedStep(history)
@@ -141,14 +148,6 @@ export function promiseEvidence(history: readonly Op[]): Pick<GradedTrial, 'brok
   return broken === undefined ? {} : { brokenPromise: { rule: broken.rule, item: broken.item } };
 }
 
-/** The same for a real run. A node that has exited may have been killed by the machine, and taken its data with it. */
-export function realPromiseEvidence(history: readonly Op[]): Pick<GradedTrial, 'brokenPromise'> {
-  const hasExited = history.some(
-    (op) => op.process === 'nemesis' && decodeFaultEvent(op).kind === 'node-exited',
-  );
-  return hasExited ? {} : promiseEvidence(history);
-}
-
 /** Empty unless a node returned its state. */
 export function stateEvidence({ hasState, invariants = [] }: Results): Pick<GradedTrial, 'invariants'> {
   return hasState === true ? { invariants } : {};
@@ -156,9 +155,9 @@ export function stateEvidence({ hasState, invariants = [] }: Results): Pick<Grad
 
 /** A crowd raises the same doubts as an overload. A violation that it puts in doubt keeps `isLate`, so that no retry erases it. */
 function allowingForCrowd(trial: Trial, results: Results, observed: Observations): TrialFinding {
-  const findingIf = (isDisturbed: boolean): TrialFinding =>
-    withUnavailability(classify(trial, results, { ...observed, isDisturbed }), trial, results);
-  const alone = findingIf(observed.isDisturbed);
+  const findingIf = (isOverloaded: boolean): TrialFinding =>
+    withUnavailability(classify(trial, results, { ...observed, isOverloaded }), trial, results);
+  const alone = findingIf(observed.isOverloaded);
   if (observed.isCrowded !== true) return alone;
   return { ...findingIf(true), ...(alone.isLate && { isLate: true }) };
 }
@@ -181,21 +180,21 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
   const standing = standingOf(results);
   const why = whyOf(results);
   if (standing === 'violated')
-    return observed.isDisturbed && isLate
+    return observed.isOverloaded && isLate
       ? disturbed
       : { outcome: 'violated', why, ...(isLate && { isLate }) };
   const { testEnding } = results;
   if (testEnding?.outcome === 'error' && testEnding.cause !== 'not-injectable') {
     // A response that came too late may have made the function throw.
-    if (observed.isDisturbed) return disturbed;
+    if (observed.isOverloaded) return disturbed;
     return { outcome: 'undecided', why, cause: { kind: 'function', name: trial.options.test! } };
   }
   const failure = failureOf(results);
   const outside = failure && outsideCauseOf(failure, observed.circumstances);
   if (outside !== undefined) return { outcome: 'disturbed', ...outside };
-  if (observed.isDisturbed && isLate) return disturbed;
+  if (observed.isOverloaded && isLate) return disturbed;
   const tooLittle = (reason: Text): TrialFinding =>
-    observed.isDisturbed ? disturbed : { outcome: 'vacuous', why: reason };
+    observed.isOverloaded ? disturbed : { outcome: 'vacuous', why: reason };
   switch (standing) {
     case 'broken':
       return { outcome: 'broken', why };
@@ -216,9 +215,9 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
       });
       if (lacking?.owner === 'program') return tooLittle(textOf(lacking));
       if (lacking !== undefined && standing === 'held')
-        return observed.isDisturbed ? disturbed : { outcome: 'undecided', why: textOf(lacking) };
+        return observed.isOverloaded ? disturbed : { outcome: 'undecided', why: textOf(lacking) };
       if (results.gaps?.some(({ code }) => code === 'no-situation') === true)
-        return observed.isDisturbed ? disturbed : { outcome: 'undecided', why, isSetAside: true };
+        return observed.isOverloaded ? disturbed : { outcome: 'undecided', why, isSetAside: true };
       return standing === 'held' ? { outcome: 'held' } : { outcome: 'undecided', why };
     }
   }

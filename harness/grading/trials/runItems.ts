@@ -2,9 +2,10 @@
  * Runs the trials that the marker asks for (scoring/mark.ts), until it returns the grades of one submission. Nothing here
  * decides about points. Trials that are likely to be needed run ahead, but the marker sees only those whose turn has come.
  */
-import type { ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
+import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Pace } from '../../contract/pace.ts';
 import { searchName } from '../../contract/statement.ts';
+import { isVoid } from '../scoring/disturbed.ts';
 import { markUntilLoss } from '../scoring/firstLoss.ts';
 import { mark } from '../scoring/mark.ts';
 import { measuredItems } from '../scoring/order.ts';
@@ -12,9 +13,10 @@ import type { NeededTrial, Paper, Search, TrialRecord } from '../scoring/paper.t
 import { Simulator, type SimulatorOptions } from '../simulation/simulator.ts';
 import { secondsOf, type SimulationSpeed } from './estimate.ts';
 import { atPace, paceFrom, paceTrialOf } from './pacing.ts';
-import { needsPace, type PlannedTrial } from './plan.ts';
+import { needsPace, startTests, type PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
 import { awaitsSimulation, isStored, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
+import { disturbedFinding } from './outcome.ts';
 import { isFunction } from '../rubrics/functions.ts';
 import { promisingItems, searchTrialOf, statementFor, withStatement } from './searchTrial.ts';
 
@@ -84,6 +86,8 @@ class ItemsRun {
   /** By program. */
   private readonly simulators = new Map<string | undefined, Simulator>();
   private readonly paces = new Map<string | undefined, Pace | undefined>();
+  /** By program: the void trial that should have measured its pace. */
+  private readonly unmeasured = new Map<string | undefined, GradedTrial>();
   private readonly realRuns = new RealRuns();
   /** By `labelOf`: the needed trials that the simulator may run ahead. */
   private readonly expected = new Map<string, Job>();
@@ -154,12 +158,32 @@ class ItemsRun {
 
   private async run(needed: NeededTrial): Promise<TrialRecord | undefined> {
     const { item, name, isMeasurement, crashes, search } = needed;
+    const id = { item, name, isMeasurement, crashes, ...(search && { search }) };
+    const unmeasured = this.unmeasured.get(this.itemOf(needed).program);
+    // Without its pace, a slow program would fail.
+    if (unmeasured !== undefined && !hasOwnDeadlines(name) && !startTests.includes(name))
+      return { ...id, runs: [inPlaceOf(name, unmeasured)] };
     const { trial, context } = this.jobOf(needed);
     if (!trial.runtimes.some((runtime) => isStored(trial, runtime, context))) this.ran.push(needed);
     const runs = await runPlanned(trial, context);
     if (runs === undefined) return undefined;
-    if (isMeasurement) this.paces.set(this.itemOf(needed).program, paceFrom(runs.at(-1)!, context.program));
-    return { item, name, isMeasurement, crashes, ...(search && { search }), runs };
+    if (isMeasurement) await this.takePace(needed, runs.at(-1)!);
+    return this.context.signal?.aborted === true ? undefined : { ...id, runs };
+  }
+
+  /** A disturbed run may prove a violation, but it measures nothing. That takes another, with its own place in the journal. */
+  private async takePace(needed: NeededTrial, first: GradedTrial): Promise<void> {
+    const { program } = this.itemOf(needed);
+    const { trial, context } = this.jobOf(needed);
+    const isUseless = first.outcome === 'violated' && first.disturbances !== undefined;
+    const again = { ...context, identity: [...context.identity, 'again'] };
+    const measured = isUseless ? (await runPlanned(trial, again))?.at(-1) : first;
+    if (measured === undefined) return;
+    const { disturbances } = measured;
+    if (disturbances !== undefined)
+      this.unmeasured.set(program, { ...measured, ...disturbedFinding(disturbances) });
+    else if (isVoid(measured)) this.unmeasured.set(program, measured);
+    else this.paces.set(program, paceFrom(measured, context.program));
   }
 
   /** The real run that starts a program mostly waits, so a simulated measurement of its pace can share that time. */
@@ -181,7 +205,7 @@ class ItemsRun {
     }
     const next = needed[0]!;
     const item = this.itemOf(next);
-    if (next.isMeasurement || !needsPace(item)) return;
+    if (next.isMeasurement || !needsPace(item) || this.unmeasured.has(item.program)) return;
     for (const later of needed.filter((one) => this.itemOf(one).program === item.program)) {
       if (this.expected.has(labelOf(later))) continue;
       const { trial, context } = this.jobOf(later);
@@ -225,10 +249,9 @@ class ItemsRun {
   private contextOf({ item: id, name, crashes, isUnavailable }: NeededTrial): ItemContext & ItemTrials {
     const { item, withCrashes, withoutCrashes } = this.runnable.get(id)!;
     const plan = crashes ? withCrashes : withoutCrashes;
-    const hasOwnDeadlines = isFunction(name) || name === searchName;
     return {
       ...this.context,
-      ...atPace(plan, hasOwnDeadlines ? undefined : this.paces.get(item.program)),
+      ...atPace(plan, hasOwnDeadlines(name) ? undefined : this.paces.get(item.program)),
       item: id,
       simulator: this.simulatorOf(item.program),
       realRuns: this.realRuns,
@@ -248,6 +271,28 @@ class ItemsRun {
     this.simulators.set(program, simulator);
     return simulator;
   }
+}
+
+function hasOwnDeadlines(name: string): boolean {
+  return isFunction(name) || name === searchName;
+}
+
+/** A trial that is not run, because the measurement of the pace is void. Its report shows that run. */
+function inPlaceOf(
+  name: string,
+  { runtime = 'process', why = '', repeat, evidence }: GradedTrial,
+): GradedTrial {
+  const cause = { kind: 'disturbance' } as const;
+  return {
+    name,
+    outcome: 'disturbed',
+    runtime,
+    why,
+    cause,
+    repeat,
+    ...(evidence && { evidence }),
+    seconds: 0,
+  };
 }
 
 function searchJob(rubric: Rubric, { items, promises, seedToShrink }: Search, context: ItemContext): Job {

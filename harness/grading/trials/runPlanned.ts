@@ -17,6 +17,7 @@ import { isLasting, lateInCrowd } from '../blame/causes.ts';
 import { waitForSpace } from '../../runtime/process/diskSpace.ts';
 import { doubtsAbout } from '../blame/doubts.ts';
 import { failureBehind } from '../blame/failure.ts';
+import { isVoid } from '../scoring/disturbed.ts';
 import { hasOwnGuest } from '../simulation/language.ts';
 import type { NotSimulated, SimContext, Simulator } from '../simulation/simulator.ts';
 import { trialKey, type Journal } from './journal.ts';
@@ -94,7 +95,7 @@ export async function runPlanned(
 
 /**
  * The simulator switches a compiled program's threads only at system calls, so a real run follows a search that has found nothing.
- * It counts only if it breaks a promise that no timing can excuse.
+ * It counts only if it breaks a promise that no timing can excuse, or is void.
  */
 async function runSearches(
   trial: PlannedTrial,
@@ -103,6 +104,7 @@ async function runSearches(
   const simulated = await runSearch(trial, context);
   const { brokenPromise, crashOutput } = simulated?.at(-1) ?? {};
   if (simulated === undefined || (brokenPromise ?? crashOutput) !== undefined) return simulated;
+  if (simulated.some(isVoid)) return simulated;
   const program = withoutTimedPromises(context.program);
   if (trial.hasRealRun !== true || hasOwnGuest(context.language) || program === undefined) return simulated;
   const studentOptions = withoutTimedPromises(context.studentOptions ?? {}) ?? {};
@@ -112,7 +114,7 @@ async function runSearches(
     studentOptions,
   });
   if (real === undefined) return undefined;
-  return 'whyNot' in real || real.brokenPromise === undefined ? simulated : [real];
+  return 'whyNot' in real || (real.brokenPromise === undefined && !isVoid(real)) ? simulated : [real];
 }
 
 /** A search has no other runtime to fall back on, so one that cannot be completed is undecided. */
@@ -123,7 +125,10 @@ async function runSearch(
   const ruledOut: NotSimulated = { whyNot: message('promise.only-processes'), repeat: '' };
   const result = trial.runtimes.includes('sim') ? await runOnce(trial, 'sim', context) : ruledOut;
   if (result === undefined) return undefined;
-  if (!('whyNot' in result) && (result.outcome === 'held' || result.brokenPromise !== undefined))
+  if (
+    !('whyNot' in result) &&
+    (result.outcome === 'held' || result.brokenPromise !== undefined || isVoid(result))
+  )
     return [result];
   if (!('whyNot' in result) && result.crashOutput !== undefined)
     return [
@@ -168,8 +173,8 @@ async function secondOpinion(
     ? await runOnce(asSecondOpinion(trial, context), 'sim', context)
     : passed.find(({ runtime }) => runtime === 'sim');
   if (isUntried && simulated === undefined) return undefined;
-  if (simulated === undefined || 'whyNot' in simulated || simulated.outcome !== 'held')
-    return [...passed, real];
+  if (simulated === undefined || 'whyNot' in simulated) return [...passed, real];
+  if (simulated.outcome !== 'held') return [...passed, isVoid(simulated) ? simulated : real];
   const { problem: _, cause: __, ...rest } = real;
   const hasNamespaces = (trial.options.network ?? context.program.network) === 'netns';
   const why = hasNamespaces ? worksOnlySimulated : worksOnlySimulatedWithoutNamespaces;
@@ -303,10 +308,11 @@ async function runUnlessObstructed(
 
 async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<GradedTrial | undefined> {
   const first = await context.runners.runReal(trial, context);
-  // No mark waits for the result of a search.
-  if (trial.name === searchName) return first;
-  if (first?.isUnavailable === true && context.isUnavailable === true) return first;
-  if (first === undefined || !inconclusive.includes(first.outcome) || couldNotRun(first)) return first;
+  if (first === undefined) return undefined;
+  // No mark waits for the result of a search, unless it is void.
+  if (trial.name === searchName && !isVoid(first)) return first;
+  if (first.isUnavailable === true && context.isUnavailable === true) return first;
+  if (!inconclusive.includes(first.outcome) || couldNotRun(first)) return first;
   // The teacher has to correct the function, and a lucky retry would hide that.
   if (first.cause?.kind === 'function') return first;
   const second = await context.runners.runReal(trial, { ...context, isRetry: true });

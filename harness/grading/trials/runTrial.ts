@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { relative } from 'node:path';
+import { Disturbed } from '../../contract/disturbance.ts';
 import { HookOverdue, Interrupted, UsageError } from '../../contract/exit.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
@@ -28,6 +29,7 @@ import type { Problem } from '../../contract/results.ts';
 import { onlySampledVariable } from '../../contract/state.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
+import { watchSuspensions } from '../../runtime/process/suspensions.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
 import { causeOfError, type Circumstances } from '../blame/blame.ts';
 import { diskFull } from '../blame/causes.ts';
@@ -38,7 +40,7 @@ import { machineFaultAfter } from '../blame/probe.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
 import type { EquippedProgram } from '../toolchain/tools.ts';
 import { explanations } from './explanations.ts';
-import { outcomeOf, paceEvidence, realPromiseEvidence, stateEvidence } from './outcome.ts';
+import { disturbedFinding, outcomeOf, paceEvidence, promiseEvidence, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
 import { studentCommand } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
@@ -109,11 +111,12 @@ export async function runTrial(
   // Strip the grader's paths, which mean nothing to a student.
   const relativePaths = (holder: Coded, whole: string): Phrase =>
     rewritten(phraseOf(holder, whole), (text) => text.replaceAll(`${folder}/`, ''));
-  const isDisturbed = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
+  const isOverloaded = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
+  const { disturbances = [] } = results;
   const failure = failureOf(results);
   const { outcome, why, ...details } = outcomeOf(trial, results, {
     sawWritten: showsUpdate(History.of(history)),
-    isDisturbed,
+    isOverloaded,
     isCrowded: context.wasCrowded?.() === true,
     fullFolder,
     circumstances: failure && {
@@ -129,8 +132,8 @@ export async function runTrial(
     ...details,
     ...stateEvidence(results),
     ...symptomEvidence(options.test, results, history),
-    ...paceEvidence(options.test, history),
-    ...(outcome === 'violated' && realPromiseEvidence(history)),
+    ...(disturbances.length > 0 ? { disturbances } : paceEvidence(options.test, history)),
+    ...(outcome === 'violated' && promiseEvidence(history)),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(results, why) : why }),
     ...(outcome === 'violated' && explanations(folder, history, results)),
     ...(results.problem && {
@@ -164,7 +167,7 @@ export function circumstancesOf(
 }
 
 /** A run that produced no result. This is a harness failure, not the student's fault. */
-type Failure = Pick<GradedTrial, 'outcome' | 'why' | 'cause' | 'coded'>;
+type Failure = Pick<GradedTrial, 'outcome' | 'why' | 'cause' | 'disturbances' | 'coded'>;
 
 export const pastDeadline: Failure = {
   outcome: 'disturbed',
@@ -177,6 +180,7 @@ async function execute(
   { runs, signal, buildCache, timeoutMs = defaultTimeoutMs, deadline, reportLanguage = 'en' }: TrialContext,
 ): Promise<RunResult | Failure | undefined> {
   const timeout = AbortSignal.timeout(timeoutMs);
+  const suspensions = watchSuspensions();
   let checked: Checked | undefined;
   let error: unknown;
   try {
@@ -197,7 +201,10 @@ async function execute(
   } catch (thrown) {
     error = thrown;
   }
-  if (timeout.aborted) return withCoded({ outcome: 'disturbed', why: message('run-timed-out') });
+  // A run without a result has left no record of its own. A suspension may have used up any of its time limits.
+  const disturbances = error instanceof Disturbed ? error.disturbances : suspensions();
+  const disturbed = disturbances.length > 0 ? { ...disturbedFinding(disturbances), disturbances } : undefined;
+  if (timeout.aborted) return disturbed ?? withCoded({ outcome: 'disturbed', why: message('run-timed-out') });
   if (deadline?.aborted === true) return pastDeadline;
   // A batch scheduler signals the worker directly, possibly before it signals this process.
   const isCutShort = checked?.interrupted === true;
@@ -208,6 +215,7 @@ async function execute(
   // A violation in a whole run counts even if the run could not be stored. A write error cuts a run short.
   if (checked !== undefined && !isCutShort && (error === undefined || checked.result.valid === false))
     return checked.result;
+  if (disturbed !== undefined) return disturbed;
   const why = phraseOfError(error);
   if (error instanceof HookOverdue && isFunction(options.test))
     return withCoded({

@@ -56,7 +56,7 @@ describe('every command', () => {
 
     const graded = outcomeOf({ hasFaults: true, options: {} }, results, {
       sawWritten: true,
-      isDisturbed: false,
+      isOverloaded: false,
     });
     const finding = findingOf(seedPlan(more), run);
     const { kind } = verdictOfList([finding]);

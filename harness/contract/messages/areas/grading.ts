@@ -69,6 +69,27 @@ export const gradingMessages = {
     en: ({ error }) => `the grading machine may be at fault (${error})`,
     es: ({ error }) => `el fallo puede deberse a la máquina de evaluación (${error})`,
   }),
+  'trial-disturbed': entry<Texts<'what'>>({
+    en: ({ what }) => `a trial was disturbed: ${what}`,
+    es: ({ what }) => `una prueba sufrió una perturbación: ${what}`,
+  }),
+  'loss.host-ended': entry({
+    en: () => 'the process that simulates the program was killed, or the program ended it',
+    es: () => 'el proceso que simula el programa murió por una señal, o el programa lo terminó',
+  }),
+  'loss.host-stopped': entry<Texts<'exceeded'>>({
+    en: ({ exceeded }) => `the simulated program was stopped for ${exceeded}`,
+    es: ({ exceeded }) => `el programa simulado se detuvo por ${exceeded}`,
+  }),
+  'loss.own-signal': entry<Texts<'call'>>({
+    en: ({ call }) => `the simulated program tried to stop itself or to signal its parent, with ${call}`,
+    es: ({ call }) =>
+      `el programa simulado intentó detenerse o enviar una señal a su proceso padre, con ${call}`,
+  }),
+  'loss.killed': entry<Texts<'signal'>>({
+    en: ({ signal }) => `the program or its build was killed by a ${signal} that Ordeal did not send`,
+    es: ({ signal }) => `el programa o su compilación murió por un ${signal} que Ordeal no envió`,
+  }),
   'archives-too-deep': entry({
     en: () => 'archives are nested too deeply. Submit the folder itself',
     es: () => 'hay demasiados archivos comprimidos anidados. Entrega la carpeta directamente',

@@ -33,7 +33,7 @@ const declared = { 'requirements.txt': 'absent-helpers>=1' };
 const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   [
     'a kill from outside, whatever was logged',
-    'limit',
+    'disturbance',
     { files: {}, printed: 'invalid syntax', ending: { kind: 'signal', signal: 'SIGKILL' } },
   ],
   [
@@ -55,7 +55,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     'description',
     { files: {}, printed: "sh: 1: cd: can't cd to src", isDescribed: true },
   ],
-  ['a kill under a shell', 'limit', { files: {}, printed: '', ending: { kind: 'exit', code: 137 } }],
+  ['a kill under a shell', 'disturbance', { files: {}, printed: '', ending: { kind: 'exit', code: 137 } }],
   ['a broken interpreter', 'machine', { files: {}, printed: '', ending: { kind: 'no-interpreter' } }],
   [
     'a build that takes too long',

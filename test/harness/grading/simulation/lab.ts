@@ -38,7 +38,7 @@ interface Lab {
 }
 
 export const raft: Program = { source: readFileSync('test/harness/guests/programs/raft.mjs', 'utf8') };
-const singleNode: Program = {
+export const singleNode: Program = {
   source: readFileSync('test/harness/grading/simulation/store.mjs', 'utf8'),
   rules: { nodes: 1 },
 };

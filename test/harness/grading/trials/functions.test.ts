@@ -48,8 +48,8 @@ describe("the trial of a teacher's function", () => {
     const checkers = { test: { valid: false, anomalies, stats: {} } };
     const results: Results = { ...judged(runs.stale), checkers, deciding: ['test'] };
     const outcomes = [false, true].map(
-      (isDisturbed) =>
-        outcomeOf({ hasFaults: false, options: { test } }, results, { sawWritten: null, isDisturbed })
+      (isOverloaded) =>
+        outcomeOf({ hasFaults: false, options: { test } }, results, { sawWritten: null, isOverloaded })
           .outcome,
     );
     assert.deepEqual(outcomes, ['violated', 'disturbed']);

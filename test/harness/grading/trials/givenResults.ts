@@ -46,36 +46,44 @@ export function runnersOf(simulate: Simulate, real: RealResult, retry: RealResul
   };
 }
 
-/**
- * The program is a Raft in JavaScript that imports the package `absent`. The rubric's runtime defaults to `auto`, and its
- * tests.mjs has the functions `first` and `second`.
- */
 export function gradeWith(
   fields: Omit<Rubric, 'title'>,
   simulate: Simulate,
   real: RealResult = { outcome: 'held' },
   retry: RealResult = real,
 ): Promise<readonly ItemGrade[]> {
-  return withTemporaryFolder('ordeal-test-', async (folder) => {
-    const manifest = { name: 'ana', model: 'raft', run: ['node', 'node.mjs', '{port}', '{peers}'] };
-    writeFileSync(join(folder, 'submission.json'), JSON.stringify(manifest));
-    writeFileSync(join(folder, 'node.mjs'), "import 'absent';");
-    writeFileSync(join(folder, 'tests.mjs'), 'export default { first() {}, second() {} };');
-    const rubric: Rubric = { title: 'Lab', model: 'raft', runtime: 'auto', ...fields };
-    const teacher = await stageTeacherFiles(rubric, folder, folder);
-    const journal = new Journal(join(folder, 'journal.jsonl'));
-    const grades = await runItems(rubric, {
-      name: manifest.name,
-      out: folder,
-      runs: join(folder, 'runs'),
-      journal,
-      workers: 1,
-      runners: runnersOf(simulate, real, retry),
-      plan(given, crashes) {
-        const { item, ...plan } = planItem({ folder, rubric, teacher }, given, 'links', crashes);
-        return { ...plan, trials: trialsOf(rubric, item), identity: [] };
-      },
-    }).finally(() => journal.close());
-    return grades!;
-  });
+  return withTemporaryFolder('ordeal-test-', (folder) =>
+    gradeIn(folder, fields, runnersOf(simulate, real, retry)),
+  );
+}
+
+/**
+ * The program is a Raft in JavaScript that imports the package `absent`. The rubric's runtime defaults to `auto`, and its
+ * tests.mjs has the functions `first` and `second`. Gradings in one folder share a journal.
+ */
+export async function gradeIn(
+  folder: string,
+  fields: Omit<Rubric, 'title'>,
+  runners: Runners,
+): Promise<readonly ItemGrade[]> {
+  const manifest = { name: 'ana', model: 'raft', run: ['node', 'node.mjs', '{port}', '{peers}'] };
+  writeFileSync(join(folder, 'submission.json'), JSON.stringify(manifest));
+  writeFileSync(join(folder, 'node.mjs'), "import 'absent';");
+  writeFileSync(join(folder, 'tests.mjs'), 'export default { first() {}, second() {} };');
+  const rubric: Rubric = { title: 'Lab', model: 'raft', runtime: 'auto', ...fields };
+  const teacher = await stageTeacherFiles(rubric, folder, folder);
+  const journal = new Journal(join(folder, 'journal.jsonl'));
+  const grades = await runItems(rubric, {
+    name: manifest.name,
+    out: folder,
+    runs: join(folder, 'runs'),
+    journal,
+    workers: 1,
+    runners,
+    plan(given, crashes) {
+      const { item, ...plan } = planItem({ folder, rubric, teacher }, given, 'links', crashes);
+      return { ...plan, trials: trialsOf(rubric, item), identity: [] };
+    },
+  }).finally(() => journal.close());
+  return grades!;
 }

@@ -32,8 +32,8 @@ import {
 } from '../../results/recordedRuns.ts';
 
 const random = { hasFaults: true, options: {} };
-const quiet: Observations = { sawWritten: true, isDisturbed: false };
-const busy = { ...quiet, isDisturbed: true };
+const quiet: Observations = { sawWritten: true, isOverloaded: false };
+const busy = { ...quiet, isOverloaded: true };
 
 const outcome = (run: Recorded, observed = quiet): TrialOutcome =>
   outcomeOf(random, judged(run), observed).outcome;
@@ -120,7 +120,7 @@ describe('the outcome of a trial', () => {
       const finding = outcomeOf(random, judged(run), observed);
       assert.equal(finding.outcome, 'vacuous');
       assert.match(inBothLanguages(finding), why);
-      assert.equal(outcome(run, { ...observed, isDisturbed: true }), 'disturbed');
+      assert.equal(outcome(run, { ...observed, isOverloaded: true }), 'disturbed');
     }
     // When a fault strikes is not the program's doing.
     assert.deepEqual([outcome(idleFault), outcome(idleFault, busy)], ['undecided', 'disturbed']);

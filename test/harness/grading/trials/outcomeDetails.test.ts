@@ -43,7 +43,7 @@ function findingOf(
   observed: Partial<Observations> = {},
 ): TrialFinding {
   const trial = { hasFaults: false, options: test === undefined ? {} : { test } };
-  return outcomeOf(trial, results, { sawWritten: true, isDisturbed: false, ...observed });
+  return outcomeOf(trial, results, { sawWritten: true, isOverloaded: false, ...observed });
 }
 
 describe('the finding of a trial', () => {
@@ -122,7 +122,7 @@ describe('the finding of a trial', () => {
       resultsOf({ expectations: invalid(kind), regular: valid }),
     );
     for (const results of [...late, ending('threw'), lacking('no-situation')])
-      assert.deepEqual(findingOf('stale-read', results, { isDisturbed: true }), {
+      assert.deepEqual(findingOf('stale-read', results, { isOverloaded: true }), {
         outcome: 'disturbed',
         ...overloaded,
       });

@@ -1,9 +1,7 @@
 /** What a grading makes of the real run that follows the search of a compiled program. */
 import assert from 'node:assert/strict';
 import type { Rubric } from '../../../../harness/contract/grading.ts';
-import type { Op } from '../../../../harness/contract/event.ts';
-import { searchEvents } from '../../../../harness/checkers/promises/record.ts';
-import { realPromiseEvidence } from '../../../../harness/grading/trials/outcome.ts';
+import { disturbedFinding } from '../../../../harness/grading/trials/outcome.ts';
 import {
   statementFor,
   withoutTimedPromises,
@@ -24,8 +22,12 @@ const compiled = { run: ['./node', '{port}', '{peers}'] };
 const brokenPromise = { rule: 'own-writes', item: 'shows' } as const;
 const counterexample: RealResult = { outcome: 'violated', why: 'a lost write', brokenPromise };
 
-async function statusesOf(fields: Partial<Rubric>, real: RealResult): Promise<readonly string[]> {
-  const grades = await gradeWith({ ...rubric, ...fields }, recorded('correct'), real);
+async function statusesOf(
+  fields: Partial<Rubric>,
+  real: RealResult,
+  retry = real,
+): Promise<readonly string[]> {
+  const grades = await gradeWith({ ...rubric, ...fields }, recorded('correct'), real, retry);
   return grades.map(({ status }) => status);
 }
 
@@ -39,6 +41,12 @@ describe('the real run of a search', () => {
       assert.deepEqual(await statusesOf(compiled, { outcome }), ['passed', 'passed'], outcome);
   });
 
+  it('is repeated if a node was killed, and withholds the points if that happens again', async () => {
+    const killed = disturbedFinding([{ kind: 'node-killed', timeNs: 0, node: 'n1', signal: 'SIGKILL' }]);
+    assert.deepEqual(await statusesOf(compiled, killed, counterexample), ['passed', 'failed']);
+    assert.deepEqual(await statusesOf(compiled, killed), ['withheld', 'withheld']);
+  });
+
   it('is not made for JavaScript, or under the runtime sim', async () => {
     for (const fields of [{}, { ...compiled, runtime: 'sim' as const }])
       assert.deepEqual(await statusesOf(fields, counterexample), ['passed', 'passed']);
@@ -50,14 +58,5 @@ describe('the real run of a search', () => {
       withoutTimedPromises(withStatement({}, statement)),
       withStatement({}, { ...statement, promises: [brokenPromise] }),
     );
-  });
-
-  it('proves nothing once a node has exited', () => {
-    const event = (f: string, value: Op['value']): Op => ({
-      ...{ index: 0, timeNs: 0, process: 'nemesis', type: 'info', f, value },
-    });
-    const stopped = event(searchEvents.stopped, brokenPromise);
-    assert.deepEqual(realPromiseEvidence([stopped]), { brokenPromise });
-    assert.deepEqual(realPromiseEvidence([event('node-exited', { node: 'n1', why: 'killed' }), stopped]), {});
   });
 });

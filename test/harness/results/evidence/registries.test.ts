@@ -129,7 +129,7 @@ describe('the evidence of every fault', () => {
       assert.equal(results.faults[name]?.effective, false);
       const mark = outcomeOf({ hasFaults: true, options: {} }, results, {
         sawWritten: true,
-        isDisturbed: false,
+        isOverloaded: false,
       });
       assert.equal(mark.outcome, 'undecided');
     });
