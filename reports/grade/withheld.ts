@@ -100,6 +100,10 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
     remedy: { en: 'Lower --jobs, and grade again', es: 'Reduce --jobs y vuelve a calificar' },
   },
   disturbance: {
+    because: () => ({
+      en: 'Ordeal was suspended, or a process was killed or stopped',
+      es: 'Ordeal estuvo suspendido, o un proceso murió o se detuvo',
+    }),
     remedy: {
       en: 'Grade again, with fewer --jobs if memory is short. If the program itself is the cause, add a decision',
       es: 'Vuelve a calificar, con menos --jobs si falta memoria. Si la causa es el propio programa, añade una decisión',
