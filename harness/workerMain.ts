@@ -54,12 +54,15 @@ async function serve(request: RunRequest): Promise<WorkerResult> {
       message('netns-unavailable', { sandbox: settings.sandbox === true ? ' --sandbox' : '', why }),
     );
   try {
-    return await askWorker(settings, inNamespaces(context), trial);
+    return await askWorker(settings, inNamespaces({ ...context, whyRestarted }), trial);
   } catch (error) {
     // Loading the file again would only miss the deadline again.
     if (error instanceof HookOverdue) throw error;
     if (!(error instanceof UsageError && (await needsHostNetwork(given)))) throw error;
-    return (await import('./engine/run.ts')).run({ ...given, network: 'loopback' }, context);
+    return (await import('./engine/run.ts')).run(
+      { ...given, network: 'loopback' },
+      { ...context, whyRestarted },
+    );
   }
 }
 

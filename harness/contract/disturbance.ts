@@ -50,6 +50,13 @@ export function outsideSignalOf(ending: Ending): string | undefined {
   return Object.values(outsideSignals).find((signal) => ending.kind === 'signal' && ending.signal === signal);
 }
 
+/** For one of Ordeal's processes that it has not killed itself. Undefined if it ended in another way. */
+export function workerKilled(code: number | null, name: string | null): WorkerKilled | undefined {
+  const ending: Ending = name === null ? { kind: 'exit', code: code ?? 0 } : { kind: 'signal', signal: name };
+  const signal = outsideSignalOf(ending);
+  return signal === undefined ? undefined : { kind: 'worker-killed', signal };
+}
+
 /** Such as "Ordeal was suspended for 20 s". Suspensions are added up. There must be a disturbance. */
 export function describeDisturbances(disturbances: readonly Disturbance[]): Phrase {
   const suspensions = disturbances.filter((each) => each.kind === 'suspended');

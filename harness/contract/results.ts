@@ -223,7 +223,7 @@ export interface Results extends Coded {
   readonly reasons: readonly string[];
   /** The evidence that is missing for a pass. With any gap, `valid` is not true. Absent in older results. */
   readonly gaps?: readonly Gap[];
-  /** What happened to the run from outside. With any, `valid` is false only for a violation that they cannot explain. */
+  /** What happened to the run from outside. `valid` is unknown unless they cannot explain the verdict. */
   readonly disturbances?: readonly Disturbance[];
   /** What one seed adds to the evidence of its campaign. */
   readonly ledger?: Ledger;

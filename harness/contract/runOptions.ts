@@ -106,7 +106,7 @@ export type RunProgress =
       readonly kind: 'planned';
       readonly config: RunConfig;
       readonly folder: string;
-      /** Set if this run replaces the last one planned, on another network. That one is never `checked`. */
+      /** Set if this run replaces the last one planned, which was disturbed or on another network. That one is never `checked`. */
       readonly whyRestarted?: Phrase;
     }
   | { readonly kind: 'status'; readonly view: RunView }

@@ -1,6 +1,8 @@
 /** Executes a plan on real processes: starts the cluster, records the history in the run folder, and stops everything. */
+import { describeDisturbances, Disturbed } from '../contract/disturbance.ts';
 import { nsPerMs, type Op } from '../contract/event.ts';
-import { message, type Phrase } from '../contract/messages/index.ts';
+import { Interrupted, ProgramError } from '../contract/exit.ts';
+import { message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
@@ -11,6 +13,7 @@ import type { PlannedRun } from '../run/plannedRun.ts';
 import { functionOnProcesses } from '../runtime/functions/onProcesses.ts';
 import { runPaths, type RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
+import { DisturbanceWatch } from '../runtime/process/disturbanceWatch.ts';
 import { driveRun, type DriverOptions } from '../runtime/process/processDriver.ts';
 import type { RunningSystem, StartContext } from '../targets/systemUnderTest.ts';
 import { EarlyEnd } from './earlyEnd.ts';
@@ -43,13 +46,38 @@ export interface Execution extends Omit<RecordedOnProcesses, 'problem'> {
 const viewIntervalMs = 100;
 const onRealProcesses = { sampling: 'polled', overtimeMs: overtimeMaxMs, isLive: true } as const;
 
-/** Throws ProgramError if the system does not start. */
+/** Throws Disturbed in place of any error that a disturbance may have caused. */
 export async function execute(
   plan: Plan,
   folder: RunFolder,
   observer: RunObserver,
   context: Omit<StartContext, 'folder'>,
   capture?: ClientCapture,
+): Promise<Execution | RunFailure> {
+  const watch = new DisturbanceWatch();
+  try {
+    return await executeWatched(plan, folder, observer, context, capture, watch);
+  } catch (error) {
+    const disturbed = watch.recorded();
+    if (error instanceof ProgramError)
+      return { history: [], failure: null, problem: error.problem, ...disturbed };
+    const { disturbances } = disturbed;
+    if (disturbances === undefined || error instanceof Interrupted) throw error;
+    const what = describeDisturbances(disturbances);
+    throw new Disturbed(
+      disturbances,
+      message('disturbance.before-error', { what, error: phraseOfError(error) }),
+    );
+  }
+}
+
+async function executeWatched(
+  plan: Plan,
+  folder: RunFolder,
+  observer: RunObserver,
+  context: Omit<StartContext, 'folder'>,
+  capture: ClientCapture | undefined,
+  watch: DisturbanceWatch,
 ): Promise<Execution | RunFailure> {
   const { target, config } = plan;
   const history: Op[] = [];
@@ -61,7 +89,8 @@ export async function execute(
   const output = new NodeOutput(folder.paths.nodes);
   const isGraded = process.env[onlySampledVariable] !== undefined;
   const start = { ...context, checksInvariants: !isGraded, folder: folder.paths.folder };
-  const system = await target.start(config, start);
+  const system = await target.start(config, { ...start, watcher: watch.atStart });
+  watch.follow(system.cluster);
   let abandoned: Phrase | undefined;
   const linkWatch = system.watchLinks?.(() => {
     if (observer.endsAtBypass?.() !== true) return;
@@ -96,6 +125,7 @@ export async function execute(
       }),
     });
     const { durationMs, startedNs } = driven;
+    await watch.endHistory(history, startedNs);
     const interrupted = driven.interrupted && abandoned === undefined;
     const ofNodes = invariantCheck?.findings(startedNs);
     const ofLinks = await linkWatch?.stop();
@@ -105,10 +135,11 @@ export async function execute(
     writes.attempt(() => folder.writeStates(recorded.sampled?.states ?? []));
     const writeError = writes.error;
     const problem = interrupted || writeError ? null : preflight?.diagnose(history, cluster);
-    if (problem) return { history, failure: null, problem };
+    if (problem) return { history, failure: null, problem, ...watch.recorded() };
     const execution = { ...recorded, ...(abandoned && { abandoned }), writeError, output, system };
     // A mark has rules of its own for a node that does not come back, which also know what the grader's machine lacks.
-    return isGraded ? execution : await withRestartsTested(execution, plan, system, start);
+    const tested = isGraded ? execution : await withRestartsTested(execution, plan, system, start);
+    return { ...tested, ...watch.recorded() };
   } finally {
     writes.attempt(() => writer.close());
     await linkWatch?.stop();

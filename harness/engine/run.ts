@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { situationAt } from '../../reports/story/circumstances.ts';
 import { languages } from '../../reports/story/languages.ts';
 import { expectations } from '../checkers/expectations.ts';
-import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
+import { HarnessError, Interrupted } from '../contract/exit.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { Results } from '../contract/results.ts';
@@ -12,8 +12,8 @@ import { whyNoNamespaces } from '../runtime/netns/machine.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
-import { execute, type RunFailure, type RunObserver } from './execute.ts';
 import { untestedFaults } from '../results/untested.ts';
+import { execute, type RunObserver } from './execute.ts';
 import { untriedFaults } from './faultChoice.ts';
 import { MessageCapture, messageLogBytes } from './messageCapture.ts';
 import { LinksBypassed } from './movedRun.ts';
@@ -30,7 +30,7 @@ export interface RunContext extends Omit<StartContext, 'folder' | 'capture'> {
   readonly launcher: string;
   /** Set if the user named no network, so that the run may end with LinksBypassed, to be started again in namespaces. */
   readonly mayMove?: boolean;
-  /** Set if it replaces a run on another network. */
+  /** Set if it replaces a run on another network, or a disturbed one. */
   readonly whyRestarted?: Phrase | undefined;
 }
 
@@ -71,7 +71,7 @@ async function runIn(
     endsAtBypass: () => (isMoving = mayMove && whyNoNamespaces() === null),
   };
   const start = { signal, runOnHost, capture: capture?.links, defersRemoval: true } as const;
-  const ended = await execute(plan, folder, observer, start, capture?.clients).catch(startFailure);
+  const ended = await execute(plan, folder, observer, start, capture?.clients);
   const outcome = withWarning(ended, whyRestarted);
   const execution = 'problem' in outcome ? undefined : outcome;
 
@@ -134,9 +134,4 @@ function unlessAborted<T>(planning: Promise<T>, signal: AbortSignal): Promise<T>
     signal.addEventListener('abort', abort, { once: true });
     void planning.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
   });
-}
-
-function startFailure(error: unknown): RunFailure {
-  if (error instanceof ProgramError) return { history: [], failure: null, problem: error.problem };
-  throw error;
 }

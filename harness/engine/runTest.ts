@@ -8,12 +8,14 @@ import {
   type WorkerSettings,
 } from '../contract/runOptions.ts';
 import { settingsOf } from './options.ts';
-import { runInWorker } from './worker.ts';
+import { runUndisturbed } from './repeatedRun.ts';
 
 /**
  * Starts a cluster, drives it under faults, checks the history and writes a run folder. Resolves to what
  * `ordeal jepsen --json` prints, whatever the verdict. If the program under test does not start or does not understand its
  * requests, `valid` is `'unknown'` and `problem` says why. Prints nothing, and several calls may run at once.
+ *
+ * A run that a disturbance leaves without a verdict is repeated once.
  *
  * With `repeat`, it stops at the first run that fails or cannot start, and resolves to that run. Otherwise it resolves to the
  * first run without a verdict, or else to the last one.
@@ -50,7 +52,7 @@ export async function runRepeatedly(
   let firstUnknown: RunResult | undefined;
   for (let run = 0; ; run++) {
     const seed = settings.seed === undefined ? {} : { seed: (settings.seed + run) % (runLimits.seed[1] + 1) };
-    const result = await runInWorker({ ...settings, ...seed }, { signal, onProgress });
+    const result = await runUndisturbed({ ...settings, ...seed }, { signal, onProgress });
     if (hasFailed(result)) return result;
     if (result.valid === 'unknown') firstUnknown ??= result;
     if (interrupted || run + 1 >= repeat) return firstUnknown ?? result;

@@ -6,6 +6,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { Disturbed, workerKilled } from '../contract/disturbance.ts';
 import { HarnessError, HookOverdue, Interrupted } from '../contract/exit.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
@@ -32,8 +33,8 @@ export interface WorkerOptions {
   readonly launcher?: string;
   /** Puts the worker into namespaces. */
   readonly isolation?: Isolation;
-  /** Set if the run replaces one on another network. */
-  readonly whyRestarted?: Phrase;
+  /** Set if the run replaces one on another network, or a disturbed one. */
+  readonly whyRestarted?: Phrase | undefined;
 }
 
 interface Isolation {
@@ -95,19 +96,22 @@ export async function askWorker(
   signal?.addEventListener('abort', abort);
   if (signal?.aborted) abort();
   try {
-    const exit = await new Promise<Phrase>((resolve, reject) => {
-      worker
-        .once('error', reject)
-        .once('close', (code, name) => resolve(name ?? message('exit-code', { code: String(code) })));
-    });
+    await new Promise((resolve, reject) => worker.once('error', reject).once('close', resolve));
     if (overdue !== '') throw new HookOverdue(overdue.trimEnd());
     if (failure !== undefined) throw failure.error;
     if (result !== undefined) return result;
-    throw new HarnessError(message('killed-externally', { exit }));
+    throw errorOfExit(worker, killTimer !== undefined);
   } finally {
     clearTimeout(killTimer);
     signal?.removeEventListener('abort', abort);
   }
+}
+
+function errorOfExit({ exitCode, signalCode }: ChildProcess, wasGivenUp: boolean): HarnessError {
+  const exit = signalCode ?? message('exit-code', { code: String(exitCode) });
+  const text = message('killed-externally', { exit });
+  const killed = wasGivenUp ? undefined : workerKilled(exitCode, signalCode);
+  return killed === undefined ? new HarnessError(text) : new Disturbed([killed], text);
 }
 
 /** The supervisor has a group of its own. It kills the nodes when the worker is gone. */

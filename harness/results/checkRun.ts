@@ -7,6 +7,7 @@ import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf } from '../checkers/stats.ts';
 import { discardWarnings } from '../client/discarded.ts';
+import type { Disturbance } from '../contract/disturbance.ts';
 import type { Op } from '../contract/event.ts';
 import { distinct, message, phrase, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { foundAnotherValue } from '../contract/operationError.ts';
@@ -26,6 +27,7 @@ import { claimCheckers, type ClaimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
 import { faultEventsIn, type FaultEvent } from '../contract/faultEvent.ts';
+import { doubtingPlan } from './disturbed.ts';
 import { diskAssumptions } from './evidence/disks.ts';
 import { withoutHiddenConvergence } from './hiddenReplicas.ts';
 import { failoverReport, takeoverAdvice } from './evidence/failover.ts';
@@ -66,6 +68,8 @@ export interface CheckRunInput extends RunFacts {
   readonly probes?: Readonly<Record<string, number>>;
   /** Warnings collected during the run. */
   readonly warnings?: readonly Phrase[];
+  /** Set if the run cannot pass because of them. */
+  readonly disturbances?: readonly Disturbance[] | undefined;
   /** Lets the reproduce command omit default values. */
   readonly model?: ModelDefaults;
 }
@@ -110,7 +114,10 @@ function outcomeOf(
   events: readonly FaultEvent[],
 ): { readonly plan: PlanWithEvidence; readonly outcome: CheckOutcome } {
   const { config, budget, isBrief = false, depth = isBrief ? briefDepth : fullDepth } = input;
-  const required = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
+  const { disturbances } = input;
+  const evidenced = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
+  const required =
+    disturbances === undefined ? evidenced : doubtingPlan(evidenced, spec, { ...input, disturbances });
   const { plan, outcome } = checkDoubtingReplies(input, history, required, { ...depth, budget });
   const found = withoutHiddenConvergence(outcome, events, input);
   return { plan, outcome: { ...found, checkers: withOptOuts(found.checkers, { history, config, isBrief }) } };

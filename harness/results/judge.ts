@@ -6,6 +6,8 @@
  *    Only a stall yields to a violation in the history.
  * 3. A violation in the history stands, even if the run was cut short, unless it rests on final reads that never finished.
  * 4. A pass needs every deciding checker to hold, and no gap in the evidence (evidence/).
+ *
+ * In a disturbed run, each of these counts only if the disturbance cannot explain it (disturbed.ts).
  */
 import { outcomesOf } from '../checkers/stats.ts';
 import type { RunConfig } from '../contract/config.ts';
@@ -17,6 +19,7 @@ import type { System } from '../contract/system.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { History } from '../history/columns/history.ts';
 import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
+import { areNegligible, unexplainedFailure, withDisturbances } from './disturbed.ts';
 import { injectedFaults } from './evidence/faults.ts';
 import { withFailure, withoutRestartWarnings } from './internalFailure.ts';
 import { untestedSyncs } from './untestedSyncs.ts';
@@ -48,6 +51,18 @@ export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort)
 
 /** The results, with the findings behind them. */
 export function judgement(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
+  const { disturbances = [], ...undisturbed } = recorded;
+  if (disturbances.length === 0) return judgeRecord(plan, undisturbed, effort);
+  const run = { ...plan, history: recorded.history, disturbances };
+  const plain = areNegligible(run) ? judgeRecord(plan, undisturbed, effort) : undefined;
+  const { results, outcome } =
+    plain?.results.valid === true
+      ? plain
+      : judgeRecord(plan, { ...recorded, failure: unexplainedFailure(recorded.failure, run) }, effort);
+  return { results: withDisturbances(results, disturbances), outcome };
+}
+
+function judgeRecord(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
   if (recorded.problem !== undefined) return untested(plan, recorded, recorded.problem, effort);
   const { results, outcome } = checkHistory(plan, recorded, effort);
   const observed = withoutDoubtOfPass(withObservations(results, plan, recorded));
@@ -103,6 +118,7 @@ function checkHistory(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort
     question,
     linkCounts,
     observed: recorded.observed,
+    disturbances: recorded.disturbances,
     defaultFaults: recorded.defaultFaults ?? plan.defaultFaults,
     faults: faultReports(history, { faults }),
     probes: { ...probes, ...linkCounts },
@@ -132,14 +148,14 @@ function withSamples(results: Results, { sampled, failure }: Recorded): Results 
 
 function untested(
   plan: ClaimedPlan,
-  { history }: Recorded,
+  { history, disturbances }: Recorded,
   problem: Problem,
   effort: JudgeEffort,
 ): Judgement {
   const question = plan.question && { ...plan.question, history: History.of([]) };
   const { results: empty, outcome } = checkHistory(
     { ...plan, question },
-    { history: [], failure: null },
+    { history: [], failure: null, ...(disturbances && { disturbances }) },
     effort,
   );
   const results: Results = withCoded({
@@ -152,5 +168,6 @@ function untested(
     faults: {},
     warnings: [],
   });
+  if (disturbances !== undefined) return { results, outcome };
   return { results, outcome: { ...outcome, plan: { ...outcome.plan, gaps: [] } } };
 }

@@ -27,7 +27,7 @@ import type { CaptureFile } from '../runtime/process/capture/captureFile.ts';
 import type { RunJob } from '../runtime/process/job.ts';
 import type { Endpoint, GrpcService, NodeClient } from '../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../runtime/process/processCluster.ts';
-import type { DrivenCluster } from '../runtime/process/processDriver.ts';
+import type { ClusterWatcher, DrivenCluster } from '../runtime/process/processDriver.ts';
 import type { NodeAccess } from '../contract/injection.ts';
 
 /** Validation methods throw UsageError. */
@@ -121,6 +121,8 @@ export interface StartContext {
   readonly runOnHost?: RunJob | undefined;
   /** Receives what crosses the links between nodes. */
   readonly capture?: CaptureFile | undefined;
+  /** Watches the processes from before their first start. */
+  readonly watcher?: ClusterWatcher | undefined;
   /** Set if the caller decides when the nodes' data goes, with `removeData`. By default, `close` removes it. */
   readonly defersRemoval?: true;
   /** Whether the caller wants `invariantCheck`. Recording for it slows the nodes a little. */

@@ -290,6 +290,10 @@ const spanish = {
 /** A suffix says that the contradiction also rests on the order of each client's operations, or on real time. */
 export type AnomalyKind = `${keyof typeof spanish}${'' | '-process' | '-realtime'}` | `not-${number}-atomic`;
 
+export function isBuiltInKind(kind: string): boolean {
+  return kindInSpanish(kind) !== undefined;
+}
+
 /** Undefined for the kinds of users' checkers. */
 export function kindInSpanish(kind: string): KindWords | undefined {
   if (/^not-\d+-atomic$/.test(kind)) return spanish['not-k-atomic'];

@@ -7,7 +7,12 @@ import type { Phrase } from '../../contract/messages/index.ts';
 import { unknownVerdict } from '../../contract/verdict.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 
-const needingFinalReads: ReadonlySet<string> = new Set(['lost', 'lost-write', 'resurrected', 'diverged']);
+export const needingFinalReads: ReadonlySet<string> = new Set([
+  'lost',
+  'lost-write',
+  'resurrected',
+  'diverged',
+]);
 
 /** A checker that finds only such anomalies returns unknown, with `reason`. One that also finds others counts no losses. */
 export function withoutFinalReads(plan: CheckPlan, reason: Phrase): CheckPlan {

@@ -55,6 +55,8 @@ export interface ClusterOptions {
   readonly wiring?: (supervisor: SupervisorClient) => Wiring;
   /** Receives what crosses the links. */
   readonly capture?: CaptureFile | undefined;
+  /** Watches from before the first start. */
+  readonly watcher?: ClusterWatcher | undefined;
   /** Runs each node in a sandbox. */
   readonly sandbox?: Sandbox;
   /** Keeps track of what black-box programs have not synced, so that a power loss can undo it. */
@@ -108,6 +110,7 @@ export class ProcessCluster implements DrivenCluster {
     // Nodes have their own working directories, so paths must be absolute.
     this.options = { ...options, folder: resolve(options.folder) };
     this.diskPrng = createPrng(options.seed).fork('disks');
+    if (options.watcher !== undefined) this.watch(options.watcher);
   }
 
   /** Creates a cluster with a running supervisor and no nodes. */
@@ -179,11 +182,15 @@ export class ProcessCluster implements DrivenCluster {
   /** Starts these nodes for the first time, together. */
   async startGroup(nodes: readonly NodeId[]): Promise<void> {
     const { signal } = this.options;
-    try {
-      await Promise.all(nodes.map((node) => this.slot(node).start(signal)));
-    } catch (error) {
-      throw signal?.aborted === true ? new Interrupted(message('interrupted-starting')) : error;
-    }
+    const start = async (node: NodeId): Promise<void> => {
+      try {
+        await this.slot(node).start(signal);
+      } catch (error) {
+        this.reportNotStarted(node, error);
+        throw signal?.aborted === true ? new Interrupted(message('interrupted-starting')) : error;
+      }
+    };
+    await Promise.all(nodes.map(start));
   }
 
   /**
@@ -303,10 +310,14 @@ export class ProcessCluster implements DrivenCluster {
       // A failed node action is reported to the run. An unresponsive supervisor is fatal.
       const isStart = action.kind === 'start' || action.kind === 'create';
       if (error instanceof HarnessError && !isStart) throw error;
-      if (isStart && error instanceof NotStarted && error.failure !== undefined)
-        for (const watcher of this.watchers) watcher.onNotStarted?.(action.node, error.failure);
+      if (isStart) this.reportNotStarted(action.node, error);
       return `${action.kind}: ${(error as Error).message}`;
     }
+  }
+
+  private reportNotStarted(node: NodeId, error: unknown): void {
+    if (error instanceof NotStarted && error.failure !== undefined)
+      for (const watcher of this.watchers) watcher.onNotStarted?.(node, error.failure);
   }
 
   /** A link's rule and a clock's offset are confirmed when they are set. */

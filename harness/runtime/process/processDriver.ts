@@ -17,6 +17,7 @@ import type {
   Run,
   PowerLoss,
 } from '../../contract/runtime.ts';
+import { afterRunningFor } from '../watch/deadlines.ts';
 import type { ClientCapture } from './capture/clientCapture.ts';
 import { PreciseTimer } from './preciseTimer.ts';
 import { awaitFirstWrite } from './firstWriteWait.ts';
@@ -112,7 +113,7 @@ class ProcessDriver {
   private readonly startedNs = process.hrtime.bigint();
   private readonly preciseTimer: PreciseTimer | null;
   private readonly testFunction: FunctionPort | undefined;
-  private readonly deadline: NodeJS.Timeout;
+  private readonly cancelDeadline: () => void;
   private readonly onAbort = (): void => this.interrupt('interrupted');
   private resolve: (result: DriverResult) => void = () => undefined;
   private reject: (error: unknown) => void = () => undefined;
@@ -133,9 +134,8 @@ class ProcessDriver {
       this.resolve = resolve;
       this.reject = reject;
     });
-    this.deadline = setTimeout(
-      () => this.interrupt(`not finished after ${options.deadlineMs} ms`),
-      options.deadlineMs,
+    this.cancelDeadline = afterRunningFor(options.deadlineMs, () =>
+      this.interrupt(`not finished after ${options.deadlineMs} ms`),
     );
     options.cluster.watch({
       onExited: (node, why, failure) =>
@@ -158,7 +158,7 @@ class ProcessDriver {
 
   close(): void {
     this.isOver = true;
-    clearTimeout(this.deadline);
+    this.cancelDeadline();
     clearTimeout(this.wakeTimer);
     this.preciseTimer?.close();
     this.options.signal?.removeEventListener('abort', this.onAbort);
@@ -171,7 +171,7 @@ class ProcessDriver {
   private interrupt(why: string): void {
     if (this.isOver || this.isInterrupted) return;
     this.isInterrupted = true;
-    clearTimeout(this.deadline);
+    this.cancelDeadline();
     const graceMs = this.options.interruptGraceMs ?? interruptGraceDefaultMs;
     setTimeout(
       () =>

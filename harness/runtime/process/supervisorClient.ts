@@ -7,6 +7,7 @@ import { closeSync, openSync } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { assertNever } from '../../base/assert.ts';
 import type { ObservedMessage } from '../../contract/breakpoint.ts';
+import { Disturbed, workerKilled } from '../../contract/disturbance.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
@@ -21,6 +22,7 @@ import {
   type OrderResult,
 } from './supervisor/control.ts';
 import { requirePosix } from '../platform.ts';
+import { afterRunningFor } from '../watch/deadlines.ts';
 import { MarkedProcesses } from './supervisor/marked.ts';
 import { within } from './supervisor/processGroup.ts';
 import { tailOf } from './tailOf.ts';
@@ -49,7 +51,7 @@ const sweepMs = 3_000;
 interface PendingOrder {
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: Error) => void;
-  readonly timer: NodeJS.Timeout;
+  readonly cancelTimeout: () => void;
 }
 
 export class SupervisorClient {
@@ -92,7 +94,7 @@ export class SupervisorClient {
   static async start(options: SupervisorOptions): Promise<SupervisorClient> {
     requirePosix('running a cluster');
     const client = new SupervisorClient(options);
-    const timer = setTimeout(() => client.child.kill('SIGKILL'), startTimeoutMs);
+    const cancelTimeout = afterRunningFor(startTimeoutMs, () => client.child.kill('SIGKILL'));
     const ended = new Promise<never>((_, reject) => {
       client.child.once('exit', () => reject(client.deathError('during startup')));
       client.child.once('error', (error) => reject(client.deathError(error.message)));
@@ -100,7 +102,7 @@ export class SupervisorClient {
     try {
       await Promise.race([client.started, ended]);
     } finally {
-      clearTimeout(timer);
+      cancelTimeout();
     }
     return client;
   }
@@ -115,11 +117,11 @@ export class SupervisorClient {
       ('graceMs' in order ? order.graceMs : 0) +
       ('timeoutMs' in order ? order.timeoutMs : 0);
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => {
+      const cancelTimeout = afterRunningFor(deadlineMs, () => {
         this.waiting.delete(id);
         reject(new HarnessError(message('machine.supervisor-late', { order: order.kind, ms: deadlineMs })));
-      }, deadlineMs);
-      this.waiting.set(id, { resolve: resolve as (result: unknown) => void, reject, timer });
+      });
+      this.waiting.set(id, { resolve: resolve as (result: unknown) => void, reject, cancelTimeout });
       this.write(JSON.stringify(line));
     });
   }
@@ -153,7 +155,7 @@ export class SupervisorClient {
 
   private settle(id: number): PendingOrder | undefined {
     const waiting = this.waiting.get(id);
-    clearTimeout(waiting?.timer);
+    waiting?.cancelTimeout();
     this.waiting.delete(id);
     return waiting;
   }
@@ -176,6 +178,9 @@ export class SupervisorClient {
   private deathError(why: Phrase): HarnessError {
     const log = tailOf(this.options.logFile).trim();
     const died = message('machine.supervisor-died', { why });
-    return new HarnessError(log === '' ? died : phrase`${died}:\n${log}`);
+    const text = log === '' ? died : phrase`${died}:\n${log}`;
+    const { killed: wasGivenUp, exitCode, signalCode } = this.child;
+    const killed = wasGivenUp ? undefined : workerKilled(exitCode, signalCode);
+    return killed === undefined ? new HarnessError(text) : new Disturbed([killed], text);
   }
 }

@@ -65,6 +65,7 @@ export async function startDeployment(
     ...(config.latency !== undefined && { latency: networkNamed(config.latency) }),
     ...(installation?.sandbox && { sandbox: installation.sandbox }),
     capture: context.capture,
+    watcher: context.watcher,
     losesPower: losesPower(config.faults),
     readyMs: listenMsOf(deployment),
     prepare: ({ node }) => lifecycle.hook('prepare', node),

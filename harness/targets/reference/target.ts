@@ -37,7 +37,7 @@ export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeMode
 async function start(
   model: NodeModel,
   config: RunConfig,
-  { folder, signal, capture }: StartContext,
+  { folder, signal, capture, watcher }: StartContext,
   statusFolder?: string,
 ): Promise<RunningSystem> {
   const cluster = await startCluster({
@@ -47,6 +47,7 @@ async function start(
     seed: config.seed,
     signal,
     capture,
+    watcher,
     ...linkOptions(config),
     ...(config.sandbox === true && { sandbox: sandboxFor(folder, nodeLimits) }),
   });
