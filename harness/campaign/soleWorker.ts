@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { withPool, type PoolOptions, type WorkerPool } from '../engine/workerPool.ts';
 import type { Task } from './serve.ts';
 
-/** Undefined if the signal aborted. Rejects with the task's own error, or with WorkerLost. */
+/** Undefined if the signal aborted. Rejects with the task's own error, with WorkerLost or with Disturbed. */
 export type Perform = <Result>(task: Task) => Promise<Result | undefined>;
 
 export function withSoleWorker<T>(

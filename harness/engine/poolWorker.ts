@@ -3,8 +3,12 @@ import { fork, type ChildProcess } from 'node:child_process';
 import { basename } from 'node:path';
 import { jobFlags } from '../build/processes.ts';
 import { projectFile } from '../build/projectFile.ts';
+import { workerKilled, type WorkerKilled } from '../contract/disturbance.ts';
 import { HarnessError } from '../contract/exit.ts';
 import { smallHeapFlags } from '../guests/javascript/heap.ts';
+import type { Loss } from '../guests/losses.ts';
+import { watchdogReportIn } from '../guests/watchdog.ts';
+import { afterRunningFor } from '../runtime/watch/deadlines.ts';
 import { serializeError, type SerializedError } from './workerProtocol.ts';
 
 export interface PoolWorker<Task, Result> {
@@ -18,9 +22,15 @@ export interface PoolWorker<Task, Result> {
 
 export type Request<Task> = { readonly task: Task } | { readonly reset: true };
 
-export type Response<Result> =
+export type Response<Result> = (
   | { readonly result: Result }
-  | { readonly error: SerializedError; readonly stderr?: string };
+  | { readonly error: SerializedError; readonly stderr?: string }
+) & {
+  /** The guests' processes that vanished during the task. */
+  readonly losses?: readonly Loss[];
+  /** Set if the worker was killed, by neither its pool nor its watchdog. */
+  readonly killed?: WorkerKilled | undefined;
+};
 
 /** Receives what a worker says in the middle of a task. */
 export type OnNote = (note: unknown) => void;
@@ -43,9 +53,9 @@ export function startWorker<Task, Result>(
   const send = connectTo(child, onNote);
   const kill = (): void => void child.kill('SIGKILL');
   const reset = async (): Promise<boolean> => {
-    const timer = setTimeout(kill, resetTimeoutMs);
+    const cancelTimeout = afterRunningFor(resetTimeoutMs, kill);
     const response = await send({ reset: true });
-    clearTimeout(timer);
+    cancelTimeout();
     return 'result' in response && response.result === true;
   };
   return { exited, kill, reset, request: (task) => send({ task }) as Promise<Response<Result>> };
@@ -66,15 +76,20 @@ function connectTo(
   let stderr = '';
   /** Set once the worker is gone, which may happen between two requests. */
   let failure: Response<unknown> | undefined;
-  const fail = (error: Error): void => respond((failure = { error: serializeError(error), stderr }));
+  const fail = (error: Error, killed?: WorkerKilled): void =>
+    respond((failure = { error: serializeError(error), stderr, killed }));
   worker.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   worker.on('message', (sent: Response<unknown> | { readonly note: unknown }) =>
     'note' in sent ? onNote?.(sent.note) : respond(sent),
   );
   worker.on('error', fail);
-  worker.on('close', (code, killedBy) =>
-    fail(new HarnessError(`a simulation worker exited with ${killedBy ?? code}\n${stderr}`.trimEnd())),
-  );
+  worker.on('close', (code, killedBy) => {
+    const error = new HarnessError(
+      `a simulation worker exited with ${killedBy ?? code}\n${stderr}`.trimEnd(),
+    );
+    const isExpected = worker.killed || watchdogReportIn(stderr) !== undefined;
+    fail(error, isExpected ? undefined : workerKilled(code, killedBy));
+  });
   return (request) =>
     new Promise((resolve) => {
       if (failure !== undefined) return resolve(failure);

@@ -13,6 +13,7 @@ import type { NodeObserver } from './debugging.ts';
 import { explainCrash } from './crashText.ts';
 import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
+import { placeLoss } from './losses.ts';
 import type { Guest, Launch, Machine, OutputStream } from './machine.ts';
 import { NodeFolders, peekInto, peekOnDisk, type MountedNodes, type Peek } from './nodeFolders.ts';
 import type { PausePoints } from './pausePoints.ts';
@@ -381,6 +382,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       sockets: () => sockets ?? turns.unsupported(message('sockets-in-maelstrom')),
       awaitImmediates: () => turns.awaitImmediates(),
       exit: whileAlive((why, crash) => {
+        placeLoss(node, scheduler.nowUs);
         this.end();
         if (instance.isTerminating) return;
         if (this.setup.excusesExit(storedPhrase(why))) scheduler.after(0, () => this.start(() => undefined));
@@ -391,7 +393,10 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         this.end();
         this.setup.onTooManyThreads?.(node);
       }),
-      abort: (error) => turns.abort(error),
+      abort: (error) => {
+        placeLoss(node, scheduler.nowUs);
+        turns.abort(error);
+      },
       unsupported: (feature) => turns.unsupported(feature, this.setup.hasFallback),
     };
   }

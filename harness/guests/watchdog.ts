@@ -37,9 +37,9 @@ export const testProcess = 'n-1' as NodeId;
 export class Watchdog {
   /**
    * The number of the current step, 0 outside guests; the number of the node that ran last; the KiB in use before the run; 1 if
-   * the step runs in another process; and 1 once the line of a test function has been written.
+   * the step runs in another process; 1 once the line of a test function has been written; and 1 while a host waits for its worker.
    */
-  private readonly shared = new Int32Array(new SharedArrayBuffer(20));
+  private readonly shared = new Int32Array(new SharedArrayBuffer(24));
   private steps = 0;
   private place: (() => string) | undefined;
 
@@ -70,6 +70,11 @@ export class Watchdog {
     this.steps = (this.steps % 2 ** 30) + 1;
     this.shared[0] = this.steps;
     this.shared[1] = Number(node.slice(1));
+  }
+
+  /** Ctrl-Z stops a worker but not its hosts, so the time that a host waits for it does not count. */
+  setWaiting(isWaiting: boolean): void {
+    this.shared[5] = Number(isWaiting);
   }
 
   leave(): void {

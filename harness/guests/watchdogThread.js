@@ -39,7 +39,7 @@ setInterval(() => {
   if (step === 0 || step !== seen.step) seen = { step, cpuMs: cpuMs(), ticks: 0, grownBytes };
   else if (
     (!isRemote && cpuMs() - seen.cpuMs > limits.stepCpuMs) ||
-    ++seen.ticks * intervalMs > limits.stepWallMs
+    (Atomics.load(shared, 5) === 0 && ++seen.ticks * intervalMs > limits.stepWallMs)
   )
     killProcess(grownBytes - seen.grownBytes > limits.stepBytes ? 'out-of-memory' : 'endless-loop');
 }, intervalMs);

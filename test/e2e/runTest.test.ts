@@ -86,7 +86,7 @@ describe('runTest', () => {
   it('says how a node ended that could not restart, with what it printed on both streams', async () => {
     const server =
       "require('http').createServer((_, out) => out.end(JSON.stringify({ value: null }))).listen($2)";
-    const script = `[ -e "$1/ran" ] && { echo out; echo err >&2; kill -9 $$; }; touch "$1/ran"; exec node -e "${server}"`;
+    const script = `[ -e "$1/ran" ] && { echo out; echo err >&2; kill -USR1 $$; }; touch "$1/ran"; exec node -e "${server}"`;
     writeFileSync(join(folder(), 'run.sh'), script);
     const run = ['sh', 'run.sh', '{dataDir}', '{port}'];
     const manifest = { name: 'once', model: 'raft', nodes: 1, durable: true, run };
@@ -94,7 +94,7 @@ describe('runTest', () => {
     const options = { submission: folder(), out: join(folder(), 'runs'), seed: 1, rate: 20 };
     const { gaps } = await runTest({ ...options, faults: ['kill'], timeLimit: 2, faultInterval: 0.5 });
     const failure = gaps?.find(({ code }) => code === 'no-restart')?.failure;
-    assert.deepEqual(failure?.ending, { kind: 'signal', signal: 'SIGKILL' });
+    assert.deepEqual(failure?.ending, { kind: 'signal', signal: 'SIGUSR1' });
     assert.match(failure.output, /out\nerr$/);
   });
 

@@ -6,6 +6,7 @@ import { message } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Message } from '../effects.ts';
 import { loadFailure } from '../loadFailure.ts';
+import { noteLoss } from '../losses.ts';
 import { Unsupported } from '../machine.ts';
 import { Garbled } from '../pipePair.ts';
 import { overrunIn, type Overrun } from '../watchdog.ts';
@@ -78,8 +79,10 @@ export class Host {
       if (this.isClosed || this.watch.exceeded !== null) throw new Garbled(ended);
       return this.watch.during(hostLimits.callMs, wait);
     } catch (error) {
+      const wasRunning = !this.isClosed && this.watch.exceeded === null;
       void this.close();
       if (!(error instanceof Garbled)) throw error;
+      if (wasRunning && error.message === ended) noteLoss();
       const overrun = overrunIn(error.message);
       throw overrun === undefined ? this.refusal(error) : new Overran(overrun);
     }

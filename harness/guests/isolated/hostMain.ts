@@ -8,6 +8,7 @@ import { javascript } from '../javascript/language.ts';
 import { launchOf } from '../languages.ts';
 import type { Guest, Machine } from '../machine.ts';
 import { PipePair } from '../pipePair.ts';
+import { takeLosses } from '../losses.ts';
 import { Turns } from '../turns.ts';
 import { Watchdog } from '../watchdog.ts';
 import { HostedNode, refusedFeature } from './hostedNode.ts';
@@ -37,10 +38,11 @@ function refusalOf(error: unknown): Loaded {
 /** A call ends in the turn after the one in which it began, when its promises have settled. */
 function serve(first: unknown): Promise<void> {
   const turns = new Turns(watchdog);
-  const line = new WorkerLine(pipes);
+  const line = new WorkerLine(pipes, watchdog);
   const nodes = new Map<string, HostedNode>();
   let current: HostedNode | undefined;
   return turns.run(() => {
+    if (takeLosses().length > 0) line.emit('lost');
     const call = (current === undefined ? first : line.endCall(current.callEnd)) as Call | undefined;
     if (call === undefined) return false;
     current = nodes.get(call[0]) ?? new HostedNode({ line, turns, creators, watchdog });

@@ -15,6 +15,7 @@ import { fieldsOf } from '../../base/json.ts';
 import { brokenFileIn } from '../../contract/brokenFile.ts';
 import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
 import { orElse } from '../../base/orElse.ts';
+import { noteLoss, placeLoss } from '../losses.ts';
 import { unreadableData } from '../dataCopy.ts';
 import { asDataCopy } from './replies.ts';
 
@@ -55,6 +56,10 @@ export class RemoteGuest implements Guest {
       exceeded: (kind: WatchdogReport['kind'], why: string) => {
         this.hasEnded = true;
         machine.exceeded(kind, why.slice(0, explanationMax));
+      },
+      lost: () => {
+        noteLoss();
+        placeLoss(machine.hostname, machine.monotonicUs());
       },
       tooManyThreads: () => {
         this.hasEnded = true;

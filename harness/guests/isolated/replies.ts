@@ -57,6 +57,7 @@ const commonEffects: EffectDetails = {
   // ../source/executed.ts checks the content, with or without a host.
   note: [Array.isArray],
   exit: [isText],
+  lost: [],
   tooManyThreads: [],
   unsupported: [isText],
   address: [],

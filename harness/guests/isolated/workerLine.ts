@@ -1,6 +1,7 @@
 /** The worker, as a host sees it. Effects travel in batches, so that most steps cost one round trip. */
 import type { Message } from '../effects.ts';
 import type { PipePair } from '../pipePair.ts';
+import type { Watchdog } from '../watchdog.ts';
 import type { CallEnd, Reply } from './protocol.ts';
 
 /** A step that never ends must not pile up its effects. */
@@ -8,9 +9,11 @@ const effectsMax = 1000;
 
 export class WorkerLine {
   private readonly pipes: PipePair;
+  private readonly watchdog: Watchdog | undefined;
   private effects: Message[] = [];
 
-  constructor(pipes: PipePair) {
+  constructor(pipes: PipePair, watchdog?: Watchdog) {
+    this.watchdog = watchdog;
     this.pipes = pipes;
   }
 
@@ -33,6 +36,9 @@ export class WorkerLine {
   private reply(then: Reply[1]): unknown {
     const { effects } = this;
     this.effects = [];
-    return this.pipes.exchange([effects, then]);
+    this.watchdog?.setWaiting(true);
+    const answer = this.pipes.exchange([effects, then]);
+    this.watchdog?.setWaiting(false);
+    return answer;
   }
 }

@@ -1,6 +1,7 @@
 /** Explains why a life died without a word, from its signal and the stacks in its log (ordeal_guest/watchdog.py). */
 import { constants } from 'node:os';
 import { relative } from 'node:path';
+import { outsideSignalOf } from '../../contract/disturbance.ts';
 import { message } from '../../contract/messages/index.ts';
 import { describeExcess, filesBelow } from '../fileLimits.ts';
 import { guestLimits, type WatchdogReport } from '../watchdog.ts';
@@ -11,6 +12,7 @@ export interface Death {
   readonly kind: WatchdogReport['kind'] | 'unsupported' | 'crash';
   /** The feature if it is unsupported. Otherwise it completes "n1 …". */
   readonly text: string;
+  readonly mayBeFromOutside?: boolean;
 }
 
 export function explainDeath(remains: Remains, { folder, limits, scratch }: ServerSettings): Death {
@@ -35,7 +37,11 @@ export function explainDeath(remains: Remains, { folder, limits, scratch }: Serv
     return { kind: 'unsupported', text: message('socket-in-c', { where: place }).text };
   if (signal === 'SIGXFSZ') return { kind: 'unsupported', text: describeExcess(filesBelow(scratch)) + place };
   if (signal !== undefined)
-    return { kind: 'crash', text: message('ended-by', { signal, where: place }).text };
+    return {
+      kind: 'crash',
+      text: message('ended-by', { signal, where: place }).text,
+      mayBeFromOutside: outsideSignalOf({ kind: 'signal', signal }) !== undefined,
+    };
   return { kind: 'crash', text: `ended unexpectedly\n${log.slice(-2000)}`.trimEnd() };
 }
 

@@ -9,6 +9,7 @@ import { projectFile } from '../../build/projectFile.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { message, phrase } from '../../contract/messages/index.ts';
 import { loadFailure } from '../loadFailure.ts';
+import { noteLoss } from '../losses.ts';
 import { Unsupported } from '../machine.ts';
 import { PipePair } from '../pipePair.ts';
 import type { PythonLaunch } from './command.ts';
@@ -118,8 +119,9 @@ export class ForkServer {
 
   private order(kind: 'makePipes' | 'start' | 'reap', ...details: readonly unknown[]): unknown {
     const answer = this.pipes.exchange([kind, ...details]);
-    if (answer === undefined) throw new HarnessError('the Python fork server has died');
-    return answer;
+    if (answer !== undefined) return answer;
+    noteLoss();
+    throw new HarnessError('the Python fork server has died');
   }
 }
 

@@ -1,6 +1,7 @@
 /** The process and the files of one life of a Python node. They are in a host if the program is isolated. */
 import { message } from '../../contract/messages/index.ts';
 import type { Message } from '../effects.ts';
+import { noteLoss } from '../losses.ts';
 import type { Machine } from '../machine.ts';
 import { NodeFiles, withRealData } from '../nodeFiles.ts';
 import type { Peek } from '../nodeFolders.ts';
@@ -89,7 +90,8 @@ export class ForkedProcess implements PythonProcess {
   }
 
   reportDeath(): void {
-    const { kind, text } = explainDeath(this.end()!, this.server.settings);
+    const { kind, text, mayBeFromOutside } = explainDeath(this.end()!, this.server.settings);
+    if (mayBeFromOutside) noteLoss();
     if (kind === 'unsupported') this.machine.unsupported(text);
     else if (kind === 'crash') this.machine.exit(text);
     else this.machine.exceeded(kind, text);

@@ -1,6 +1,6 @@
 /**
  * The evidence that no node died by itself. Such a node stays down until the final healing, so the rest of the run tests a smaller
- * cluster than it claims to. The machine may have killed it, which is why this is a gap and no violation.
+ * cluster than it claims to. The machine may have denied it something, which is why this is a gap and no violation.
  */
 import { message, withCoded } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';

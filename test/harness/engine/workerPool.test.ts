@@ -40,6 +40,48 @@ describe('a pool of workers', () => {
     assert.equal(await pool.add('a').result(), 'a');
   });
 
+  describe('whose processes are killed from outside', () => {
+    /** The nth worker runs the nth statement. */
+    function resultOf(...attempts: readonly string[]): Promise<string> {
+      const cases = attempts.map((attempt, at) => `if (attempt === ${at}) ${attempt};`).join('\n');
+      writeFileSync(`${program}.count`, '');
+      writeFileSync(
+        program,
+        `const fs = require('node:fs');
+        const attempt = fs.statSync(__filename + '.count').size;
+        fs.appendFileSync(__filename + '.count', '.');
+        process.on('message', () => { ${cases} });`,
+      );
+      return pool.add('task').result();
+    }
+    const dies = `process.kill(process.pid, 'SIGKILL')`;
+    const passes = `process.send({ result: 'pass' })`;
+    const losesGuest = (timeUs: number): string =>
+      `process.send({ result: 'crash', losses: [{ node: 'n1', timeUs: ${timeUs} }] })`;
+
+    it('repeats the task of a worker that was killed', async () => {
+      assert.equal(await resultOf(dies, passes), 'pass');
+    });
+
+    it('repeats a task whose guest was killed', async () => {
+      assert.equal(await resultOf(losesGuest(5), passes), 'pass');
+    });
+
+    it('has no result after a second kill', async () => {
+      await assert.rejects(resultOf(dies, dies, passes), { name: 'Disturbed', message: /SIGKILL/ });
+      await assert.rejects(resultOf(losesGuest(5), losesGuest(6), passes), { name: 'Disturbed' });
+    });
+
+    it('blames a program that dies at the same point again', async () => {
+      assert.equal(await resultOf(losesGuest(5), losesGuest(5), passes), 'crash');
+    });
+
+    it("does not take the watchdog's signal for such a kill", async () => {
+      const loops = `{ fs.writeSync(2, 'watchdog: endless-loop n1\\n'); ${dies} }`;
+      await assert.rejects(resultOf(loops, passes), WorkerLost);
+    });
+  });
+
   it('kills a worker that hangs', async () => {
     pool = new WorkerPool({ program, workers: 1, taskTimeoutMs: 20 });
     await assert.rejects(pool.add('hang').result(), WorkerLost);

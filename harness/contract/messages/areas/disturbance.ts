@@ -36,4 +36,10 @@ export const disturbanceMessages = {
     en: ({ what, error }) => `${what}, which may explain this error: ${error}`,
     es: ({ what, error }) => `${what}, lo que puede explicar este error: ${error}`,
   }),
+  'disturbance.lost-twice': entry({
+    en: () =>
+      'the simulator lost one of its processes twice, as if to a SIGKILL from outside. Check that the machine has enough memory',
+    es: () =>
+      'el simulador perdió uno de sus procesos dos veces, como por un SIGKILL externo. Comprueba que la máquina tiene memoria suficiente',
+  }),
 };

@@ -1,6 +1,7 @@
 /** A real thread under ptrace: its registers, and the ways to resume it. Between two methods it is always stopped. */
 import { constants } from 'node:os';
 import { message } from '../../../contract/messages/index.ts';
+import { noteLoss } from '../../losses.ts';
 import { Unsupported } from '../../machine.ts';
 import { Memory } from '../memory.ts';
 import { hostCall, tracer } from '../tracer.ts';
@@ -268,9 +269,10 @@ export class Tracee {
     this.areChanged = false;
     this.knownMask = undefined;
     this.stop = status >> 8;
+    if (isStopped(status) && this.stop !== stops.exit) return this.stop;
     // The simulator carries out every exit and fatal signal itself, so it does not know the cause of this one.
-    if (!isStopped(status) || this.stop === stops.exit) throw new Unsupported(message('ended-from-outside'));
-    return this.stop;
+    noteLoss();
+    throw new Unsupported(message('ended-from-outside'));
   }
 
   private get(index: number): number {

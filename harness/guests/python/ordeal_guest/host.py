@@ -73,7 +73,11 @@ def ask(*effect: Any) -> Any:
     if not is_connected():
         raise NotInServer(f"{effect[0]} is not available yet")
     effects.append(effect)
-    return _exchange("ask")
+    # Ctrl-Z stops the simulator but not the guardian, so the wait for the answer must not count.
+    step = watchdog.show_step(0)
+    answer = _exchange("ask")
+    watchdog.show_step(step)
+    return answer
 
 
 def end_life(*effect: Any) -> NoReturn:

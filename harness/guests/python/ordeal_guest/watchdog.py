@@ -74,6 +74,12 @@ def disarm() -> None:
     _shown_step[0] = 0
 
 
+def show_step(step: int) -> int:
+    """Tells the guardian which step is running, or 0 for none. Returns what it was told before."""
+    before, _shown_step[0] = _shown_step[0], step
+    return before
+
+
 def allow_debugger() -> None:
     """From now on, a step may block for any time."""
     global _is_debugged

@@ -138,6 +138,18 @@ describe('sim with a compiled program', () => {
     });
   });
 
+  it('does not blame a program whose process is killed from outside', () =>
+    withIdServer('', async (args, folder) => {
+      const { ended } = startCommand([...args, '--seeds', '6']);
+      const killIfTraced = (pid: number): boolean =>
+        /TracerPid:\s[1-9]/.test(readFileSync(`/proc/${pid}/status`, 'utf8')) && process.kill(pid, 'SIGKILL');
+      await eventually('a node is killed', () =>
+        processesWith(folder).some(({ pid }) => orElse(() => killIfTraced(pid), false)),
+      );
+      const { code, stderr } = await ended;
+      assert.equal(code, 0, stderr);
+    }));
+
   it('leaves no process or folder when its worker is killed', () =>
     withIdServer('', async (args, folder) => {
       const { child, ended } = startCommand([...args, '--seeds', '100000']);
