@@ -20,7 +20,7 @@ if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
 
 /** @param {unknown} error */
 function whyNotLoaded(error) {
-  if (!(error instanceof Error)) return `cannot load Ordeal: ${error}`;
+  if (!(error instanceof Error)) return `cannot load Ordeal: ${String(error)}`;
   return 'code' in error && error.code === 'ENOSPC' ? error.message : `cannot load Ordeal: ${error.stack}`;
 }
 

@@ -7,6 +7,8 @@ import { createPrng } from '../../base/prng.ts';
 import { transportOf } from '../../contract/transport.ts';
 import type { Action } from '../../contract/action.ts';
 import type { Capacity } from '../../contract/bench.ts';
+import { HarnessError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { usualTimeoutMs, type LoadPlan } from '../load/loadPlan.ts';
 import { longEffort, type Effort } from '../plan/effort.ts';
 import { runClosedLoop, type ClosedLoopResult } from './closedLoop.ts';
@@ -72,8 +74,13 @@ async function withAutocannon(
     const key = prng.pick(keys);
     return prng.chance(readShare) ? { kind: 'read', key } : { kind: 'write', key, value: ++written };
   };
-  return (clients, unmeasuredMs) =>
-    runClosedLoop({
+  let exited: Error | undefined;
+  running.cluster.watch({
+    onExited: (node, why) => (exited ??= new HarnessError(message('bench-exited-under-load', { node, why }))),
+    onFailed: (error) => (exited ??= error),
+  });
+  return async (clients, unmeasuredMs) => {
+    const result = await runClosedLoop({
       urls,
       profile,
       clients,
@@ -83,6 +90,9 @@ async function withAutocannon(
       warmUpMs: unmeasuredMs,
       measuredMs: stepMs,
     });
+    if (exited !== undefined) throw exited;
+    return result;
+  };
 }
 
 /** For other protocols: autocannon supports only HTTP/1.1. */

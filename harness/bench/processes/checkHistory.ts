@@ -27,9 +27,19 @@ export function checkFaultyRun(system: CheckedSystem, recorded: Recorded, budget
  * Checks the history of a load. It has no final reads, which are needed to show that replicas converge, so it can
  * refute a claim of linearizability but says nothing about a weaker claim.
  */
-export function checkLoad(system: CheckedSystem, history: readonly Op[], budget: Budget): BenchVerdict {
+export function checkLoad(
+  system: CheckedSystem,
+  history: readonly Op[],
+  budget: Budget,
+  disturbed: Pick<Recorded, 'disturbances'> = {},
+): BenchVerdict {
   const withoutFaults = { ...system, config: { ...system.config, faults: [], schedule: [] } };
-  const results = checkAgainst(withoutFaults, 'linearizable', { history, failure: null }, budget);
+  const results = checkAgainst(
+    withoutFaults,
+    'linearizable',
+    { history, failure: null, ...disturbed },
+    budget,
+  );
   const { valid } = results;
   return {
     valid: claimsLinearizable(system) ? valid : true,

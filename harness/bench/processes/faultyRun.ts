@@ -16,7 +16,7 @@ export async function verdictOf(system: BenchSystem, workspace: Workspace): Prom
   const history: Op[] = [];
   const recorded = await withFreshCluster(system, workspace, system.config.seed, async ({ running }) => {
     const run = runnerOf(system, { sampling: 'polled' });
-    const { interrupted, durationMs } = await driveRun({
+    const { interrupted, durationMs, startedNs } = await driveRun({
       run,
       cluster: running.cluster,
       client: await running.connect(),
@@ -25,7 +25,9 @@ export async function verdictOf(system: BenchSystem, workspace: Workspace): Prom
       signal: workspace.signal,
     });
     if (interrupted) throw unfinishedError(workspace.signal, 'a run with faults');
-    return recordedOf(system, { run, system: running, history, interrupted, durationMs });
+    await workspace.watch?.endHistory(history, startedNs);
+    const ofRun = await recordedOf(system, { run, system: running, history, interrupted, durationMs });
+    return { ...ofRun, ...workspace.watch?.recorded() };
   });
   return checkFaultyRun(
     system,

@@ -5,6 +5,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
+import type { DisturbanceWatch } from '../../runtime/process/disturbanceWatch.ts';
 import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
 import { hasOwnClient, type BenchSystem } from '../system.ts';
@@ -16,6 +17,8 @@ export interface Workspace {
   readonly folder: string;
   /** An aborted measurement throws `Interrupted` and leaves nothing running. */
   readonly signal: AbortSignal;
+  /** Follows every cluster that is started here. */
+  readonly watch?: DisturbanceWatch | undefined;
 }
 
 export interface FreshCluster {
@@ -43,7 +46,7 @@ const pollMs = 20;
 /** Calls `use` once the cluster has a leader, if it elects one. Always stops the cluster afterwards. */
 export async function withFreshCluster<T>(
   system: BenchSystem,
-  { folder: parent, signal }: Workspace,
+  { folder: parent, signal, watch }: Workspace,
   seed: number,
   use: (fresh: FreshCluster) => Promise<T>,
 ): Promise<T> {
@@ -54,7 +57,9 @@ export async function withFreshCluster<T>(
   const delays = config.system === undefined && { latency: network.name };
   const settings = { ...config, seed, ...delays, concurrency: ownClientsMax };
   return withTemporaryFolder(resolve(parent, 'bench-cluster-'), async (folder) => {
-    const running = withPersistentClients(await target.start(settings, { folder, signal }));
+    const started = await target.start(settings, { folder, signal, watcher: watch?.atStart });
+    watch?.follow(started.cluster);
+    const running = withPersistentClients(started);
     try {
       const leader = model.leaderless ? null : await waitForLeader(system, running, roster.nodes, signal);
       const isDirect = leader === null || roster.isProxied;

@@ -10,6 +10,7 @@ import { VersionsBehind } from '../staleness/versions.ts';
 import { checkLoad, unchecked, worstOf } from './checkHistory.ts';
 import { isDisturbed } from '../../runtime/process/machineWatch.ts';
 import { runLoad, type LoadOutcome } from './runLoad.ts';
+import { isViolation } from './undisturbed.ts';
 import { withCluster, type Clusters } from './warmClusters.ts';
 import type { BenchSystem } from '../system.ts';
 
@@ -59,7 +60,10 @@ export async function loadOnce(system: BenchSystem, settings: LoadSettings): Pro
     const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
     // The histories of a user's own operations are checked only in the run with faults, which has final reads.
     const history = system.workload.custom ? [] : result.history;
-    const verdict = history.length === 0 ? unchecked(system) : checkLoad(system, history, budget);
+    const verdict =
+      history.length === 0
+        ? unchecked(system)
+        : checkLoad(system, history, budget, settings.watch?.recorded());
     const summary = summaryOf({ ...result, history }, settings, lastsMs);
     const byRegion = regions.runs();
     attempts.push({ ...summary, ...(byRegion.length > 0 && { regions: byRegion }), verdict });
@@ -81,6 +85,12 @@ export function bestOf(attempts: readonly LoadOnce[]): LoadOnce {
     run: { ...best.run, repeated: others.length },
     verdict: worstOf([best.verdict, ...violated]),
   };
+}
+
+/** The figures of the repetition, with a violation that the disturbed run showed. */
+export function afterDisturbed(disturbed: LoadOnce, repeated: LoadOnce): LoadOnce {
+  if (!isViolation(disturbed.verdict)) return repeated;
+  return { ...repeated, verdict: worstOf([repeated.verdict, disturbed.verdict]) };
 }
 
 function summaryOf(

@@ -4,12 +4,12 @@
  * subject once, in a seeded order, and the runs of a block are compared as pairs.
  */
 import { createPrng } from '../../base/prng.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { capacityOf } from './capacity.ts';
 import { failuresOf } from './failures.ts';
 import { verdictOf } from './faultyRun.ts';
 import { freshnessOf, type Freshness } from './freshness.ts';
-import { loadOnce, type LoadOnce } from './loadOnce.ts';
+import { afterDisturbed, loadOnce, type LoadOnce } from './loadOnce.ts';
 import type { Workspace } from './freshCluster.ts';
 import type { BenchSystem } from '../system.ts';
 import { paceOf } from '../plan/pace.ts';
@@ -20,6 +20,8 @@ import type { BenchVerdict, Capacity, FailureResults, BenchSubject } from '../..
 import { Interrupted } from '../../contract/exit.ts';
 import { overheadOf, withoutDelay } from './overhead.ts';
 import { WarmClusters, type Clusters } from './warmClusters.ts';
+import { isViolation, undisturbed, type Measurement } from './undisturbed.ts';
+import type { Step } from '../plan/duration.ts';
 import { preflight } from './preflight.ts';
 import { systemOf, type BenchPlan } from '../plan/plan.ts';
 import type { PhaseResults } from '../results.ts';
@@ -73,7 +75,8 @@ export async function measureOnProcesses(
       steps.stored(`capacity ${needsPreflight.subject.name}`) === undefined
     ) {
       steps.start(message('bench-preflight', { name: needsPreflight.subject.name }));
-      await preflight(needsPreflight, workspace);
+      const measure = (): Promise<void> => preflight(needsPreflight, workspace);
+      await undisturbed({ measure }, workspace, (text) => steps.warn(text));
     }
     const reusesClusters = all.every(({ system }) => sharesMachine(plan, system));
     const clusters = { ...workspace, warm: reusesClusters ? new WarmClusters(workspace) : undefined };
@@ -125,6 +128,17 @@ function resultsOf(
   return new Map([...unresponsiveResults, ...measured]);
 }
 
+/** Journals only an undisturbed result. */
+function measureStep<Result>(
+  steps: BenchSteps,
+  clusters: Clusters,
+  step: Step,
+  description: Phrase,
+  measurement: Measurement<Result>,
+): Promise<Result> {
+  return steps.run(step, description, () => undisturbed(measurement, clusters, (text) => steps.warn(text)));
+}
+
 async function measureCapacities(
   { config: { seed }, loads: [load], effort }: BenchPlan,
   all: readonly SubjectState[],
@@ -134,11 +148,11 @@ async function measureCapacities(
   for (const state of all) {
     const { name } = state.system.subject;
     try {
-      state.capacity = await steps.run(
-        `capacity ${name}`,
-        message('bench-measuring-throughput', { name }),
-        () => capacityOf(state.system, { ...clusters, seed, effort, readShare: load?.readShare ?? 0.5 }),
-      );
+      const description = message('bench-measuring-throughput', { name });
+      state.capacity = await measureStep(steps, clusters, `capacity ${name}`, description, {
+        measure: (watched) =>
+          capacityOf(state.system, { ...watched, seed, effort, readShare: load?.readShare ?? 0.5 }),
+      });
     } catch (error) {
       if (!(error instanceof Unresponsive)) throw error;
       state.unresponsive = error;
@@ -156,16 +170,19 @@ async function measureLoads(
   const prng = createPrng(seed).fork('blocks');
   for (let block = 0; block < pairs; block++) {
     for (const [at, load] of loads.entries()) {
-      const run = (system: BenchSystem): Promise<LoadOnce> =>
-        loadOnce(system, {
-          ...clusters,
-          ...effort.real.run,
-          load: { ...load, perSecond },
-          // All subjects of a block get the same requests.
-          seed: seed + block,
-          block,
-          ...(steps.isBehindSchedule && { repeatsMax: 0 }),
-        });
+      const run = (system: BenchSystem): Measurement<LoadOnce> => ({
+        carryOver: afterDisturbed,
+        measure: (watched) =>
+          loadOnce(system, {
+            ...watched,
+            ...effort.real.run,
+            load: { ...load, perSecond },
+            // All subjects of a block get the same requests.
+            seed: seed + block,
+            block,
+            ...(steps.isBehindSchedule && { repeatsMax: 0 }),
+          }),
+      });
       for (const { system, runs, undelayed } of prng.fork(`${block}/${at}`).shuffle(all)) {
         const { name } = system.subject;
         const description = message('bench-measuring-latency', {
@@ -175,13 +192,25 @@ async function measureLoads(
           rounds: pairs,
         });
         runs[at]?.push(
-          await steps.run(`run ${name}, load ${at}, block ${block}`, description, () => run(system)),
+          await measureStep(
+            steps,
+            clusters,
+            `run ${name}, load ${at}, block ${block}`,
+            description,
+            run(system),
+          ),
         );
         // Directly after the run that it is compared with, because the machine's speed drifts.
         if (!modes.sim || at > 0 || !effort.real.overheadRounds.includes(block)) continue;
         const step = `overhead ${name}, block ${block}` as const;
         undelayed.runs.push(
-          await steps.run(step, message('bench-measuring-overhead', { name }), () => run(undelayed.system)),
+          await measureStep(
+            steps,
+            clusters,
+            step,
+            message('bench-measuring-overhead', { name }),
+            run(undelayed.system),
+          ),
         );
       }
     }
@@ -199,9 +228,11 @@ async function measureFreshness(
   const { rateFactor, ...probes } = effort.real.probes;
   // Probes need reads and writes.
   if (load === undefined || load.isCustom) return;
-  state.freshness = await steps.run(`freshness ${name}`, message('bench-measuring-staleness', { name }), () =>
-    freshnessOf(state.system, { ...clusters, ...probes, seed, perSecond: perSecond * rateFactor }),
-  );
+  const description = message('bench-measuring-staleness', { name });
+  state.freshness = await measureStep(steps, clusters, `freshness ${name}`, description, {
+    measure: (watched) =>
+      freshnessOf(state.system, { ...watched, ...probes, seed, perSecond: perSecond * rateFactor }),
+  });
 }
 
 /** These measurements are insensitive to machine noise, so they need no interleaving. */
@@ -218,16 +249,17 @@ async function measureFaults(
   const [load] = plan.loads;
   if (load === undefined) return;
   const availability = async (): Promise<void> => {
-    state.failures = await steps.run(
-      `failures ${name}`,
-      message('bench-measuring-availability', { name }),
-      () => failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
-    );
+    const description = message('bench-measuring-availability', { name });
+    state.failures = await measureStep(steps, workspace, `failures ${name}`, description, {
+      measure: (watched) => failuresOf(system, { ...watched, seed, load: { ...load, perSecond } }),
+    });
   };
   const guarantee = async (): Promise<void> => {
-    state.verdict = await steps.run(`verdict ${name}`, message('bench-checking-guarantee', { name }), () =>
-      verdictOf(system, workspace),
-    );
+    const description = message('bench-checking-guarantee', { name });
+    state.verdict = await measureStep(steps, workspace, `verdict ${name}`, description, {
+      measure: (watched) => verdictOf(system, watched),
+      stands: isViolation,
+    });
   };
   if (!sharesMachine(plan, system)) return availability().then(guarantee);
   // Both must have stopped their clusters before an error is passed on.

@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { serviceOf } from '../../client/profile.ts';
+import { Disturbed } from '../../contract/disturbance.ts';
 import type { Op } from '../../contract/event.ts';
 import { ProgramError } from '../../contract/exit.ts';
 import { joined, message, withCoded } from '../../contract/messages/index.ts';
@@ -24,6 +25,7 @@ export async function preflight(system: BenchSystem, { folder, signal }: Workspa
   const ended = AbortSignal.any([signal, passed.signal]);
   const plan = { ...system, config: { ...config, faults: [], schedule: [] } };
   const execution = await execute(plan, run, { onRecord, onView: () => undefined }, { signal: ended });
+  if (execution.disturbances !== undefined) throw new Disturbed(execution.disturbances);
   if ('problem' in execution) throw new ProgramError(execution.problem);
   if (ended.aborted) return rmSync(run.paths.folder, { recursive: true, force: true });
   const service = serviceOf(profile);

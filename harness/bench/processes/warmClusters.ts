@@ -3,6 +3,7 @@
  * compiled its hot paths, which takes longer than a short run lasts. Warming up each cluster once is faster than warming up a new
  * one for every run.
  */
+import { DisturbanceWatch } from '../../runtime/process/disturbanceWatch.ts';
 import type { BenchSystem } from '../system.ts';
 import { withFreshCluster, type FreshCluster, type Workspace } from './freshCluster.ts';
 import { runLoad } from './runLoad.ts';
@@ -35,6 +36,8 @@ export async function withCluster<T>(
 }
 
 export class WarmClusters {
+  /** Since the last `close`. A cluster can also be disturbed while another is measured. */
+  watch = new DisturbanceWatch();
   private readonly workspace: Workspace;
   private readonly started = new Map<BenchSystem, Promise<FreshCluster>>();
   private readonly stops: (() => Promise<void>)[] = [];
@@ -50,15 +53,19 @@ export class WarmClusters {
     return cluster;
   }
 
+  /** Later uses start new clusters. */
   async close(): Promise<void> {
+    this.started.clear();
     await Promise.all(this.stops.splice(0).map((stop) => stop()));
+    this.watch = new DisturbanceWatch();
   }
 
   private start(system: BenchSystem): Promise<FreshCluster> {
     const { seed } = system.config;
     const { signal } = this.workspace;
+    const workspace = { ...this.workspace, watch: this.watch };
     return new Promise((resolve, reject) => {
-      const stopped: Promise<void> = withFreshCluster(system, this.workspace, seed, async (cluster) => {
+      const stopped: Promise<void> = withFreshCluster(system, workspace, seed, async (cluster) => {
         const plan = { ...warmUpPlan, keyPrefix: cluster.nextKeyPrefix() };
         await runLoad({ system, running: cluster.running, plan, seed, signal });
         await new Promise<void>((release) => {

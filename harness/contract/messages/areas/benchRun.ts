@@ -76,6 +76,14 @@ export const benchRunMessages = {
     en: ({ node, why }) => `${node} exited under load: ${why}`,
     es: ({ node, why }) => `${node} terminó bajo carga: ${why}`,
   }),
+  'bench-repeating': entry<Texts<'what'>>({
+    en: ({ what }) => `${what}, so this measurement is repeated`,
+    es: ({ what }) => `${what}, así que se repite esta medición`,
+  }),
+  'bench-disturbed-twice': entry<Texts<'what'>>({
+    en: ({ what }) => `a measurement was disturbed twice, and has no result: ${what}`,
+    es: ({ what }) => `una medición se vio perturbada dos veces y no tiene resultado: ${what}`,
+  }),
   'bench-failed-under-load': entry<Texts<'why'>>({
     en: ({ why }) => `the program failed under load: ${why}`,
     es: ({ why }) => `el programa falló bajo carga: ${why}`,
