@@ -1,6 +1,6 @@
 /** Exit codes, and the errors that can end a command. */
 import { inEnglish, phraseOf, type Coded, type Message, type Phrase } from './messages/message.ts';
-import type { Problem } from './results.ts';
+import type { Problem } from './problem.ts';
 
 export const exitCodes = {
   valid: 0,

@@ -6,10 +6,12 @@ import type { FailoverReport } from './failover.ts';
 import type { TestEnding } from './functionEvents.ts';
 import type { SituationReports } from './situation.ts';
 import type { Guarantee } from './guarantee.ts';
-import type { JsonObject } from '../base/json.ts';
 import type { Coded } from './messages/message.ts';
+import type { Problem } from './problem.ts';
 import type { ProcessFailure } from './processFailure.ts';
 import type { Validity, Verdict } from './verdict.ts';
+
+export type { Exchange, Problem } from './problem.ts';
 
 /** How a fault was injected during a run, and whether it had an effect. */
 export interface FaultReport {
@@ -99,34 +101,6 @@ export interface Traffic extends Coded {
 }
 
 export type MetricName = 'convergedMs' | 'lost' | 'staleReads';
-
-/** A client request and the node's response, formatted for display. */
-export interface Exchange extends Coded {
-  /** The operation, such as `read` or `write`. */
-  readonly operation: string;
-  readonly node: string;
-  /** `GET /get/k1`, followed by the body. */
-  readonly request: string;
-  /** The equivalent shell command, for HTTP requests. */
-  readonly curl?: string;
-  /** The status and the start of the response, or the error if there was no response. */
-  readonly answer: string;
-  /** What is wrong with the response. */
-  readonly why: string;
-}
-
-/** Why the program could not be checked: it failed to build, start or respond, or its API is not the expected one. */
-export interface Problem extends Coded {
-  readonly kind: 'build' | 'start' | 'no-answer' | 'api';
-  /** The full description, with the program's last lines of output where they may help. */
-  readonly explanation: string;
-  /** Set if a build or a node failed. */
-  readonly failure?: ProcessFailure;
-  /** One for each kind of operation that was not understood. */
-  readonly exchanges?: readonly Exchange[];
-  /** Fields of submission.json that would fix the problem, inferred from the responses. */
-  readonly suggestion?: JsonObject;
-}
 
 /** The kind of failure of a connected group that makes no progress. */
 export const stallKind = 'stall';

@@ -56,7 +56,7 @@ export async function execute(
 ): Promise<Execution | RunFailure> {
   const watch = new DisturbanceWatch();
   try {
-    return await executeWatched(plan, folder, observer, context, capture, watch);
+    return await executeWatched({ plan, folder, observer, context, capture }, watch);
   } catch (error) {
     const disturbed = watch.recorded();
     if (error instanceof ProgramError)
@@ -71,12 +71,16 @@ export async function execute(
   }
 }
 
+interface Order {
+  readonly plan: Plan;
+  readonly folder: RunFolder;
+  readonly observer: RunObserver;
+  readonly context: Omit<StartContext, 'folder'>;
+  readonly capture: ClientCapture | undefined;
+}
+
 async function executeWatched(
-  plan: Plan,
-  folder: RunFolder,
-  observer: RunObserver,
-  context: Omit<StartContext, 'folder'>,
-  capture: ClientCapture | undefined,
+  { plan, folder, observer, context, capture }: Order,
   watch: DisturbanceWatch,
 ): Promise<Execution | RunFailure> {
   const { target, config } = plan;

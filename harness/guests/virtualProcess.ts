@@ -303,6 +303,15 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.setup.transport.ended(this);
   }
 
+  private onExit(instance: Instance, why: string, crash: Crash | undefined): void {
+    const { scheduler } = this.setup.simulation;
+    placeLoss(this.node, scheduler.nowUs);
+    this.end();
+    if (instance.isTerminating) return;
+    if (this.setup.excusesExit(storedPhrase(why))) scheduler.after(0, () => this.start(() => undefined));
+    else this.failByCrash(why, crash);
+  }
+
   private failByCrash(why: string, crash: Crash | undefined): void {
     const { node, simulation } = this.setup;
     if (simulation.failure !== null) return;
@@ -381,13 +390,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       countCalls: (count) => void (simulation.calls += count),
       sockets: () => sockets ?? turns.unsupported(message('sockets-in-maelstrom')),
       awaitImmediates: () => turns.awaitImmediates(),
-      exit: whileAlive((why, crash) => {
-        placeLoss(node, scheduler.nowUs);
-        this.end();
-        if (instance.isTerminating) return;
-        if (this.setup.excusesExit(storedPhrase(why))) scheduler.after(0, () => this.start(() => undefined));
-        else this.failByCrash(why, crash);
-      }),
+      exit: whileAlive((why, crash) => this.onExit(instance, why, crash)),
       exceeded: whileAlive((kind, why) => this.failAtLimit(kind, why)),
       tooManyThreads: whileAlive(() => {
         this.end();
