@@ -190,8 +190,6 @@ export interface StateSample {
   /** The report's time on the simulator's own clock, which also runs during the start-up. */
   readonly simulatedUs?: number;
   readonly outcome: WireOutcome;
-  /** The runtime saw to it that no update was under way. Otherwise the fields may be from different moments. */
-  readonly isAtomic: boolean;
 }
 
 /** A report from the runtime to a run. Each is timestamped when the run receives it. */

@@ -13,7 +13,9 @@ export interface StateSource {
   readonly name: Phrase;
   /** The field of the response that holds the state. Default: the whole response. */
   readonly within?: string;
-  /** Set if each state is from one moment and already durable, and counts log entries from 1. A reference node's is. */
+  /** Set if all fields of a state are from one moment. Otherwise they may be from several, and the log may lag. */
+  readonly isAtomic?: true;
+  /** Set if each state is atomic and already durable, and counts log entries from 1. A reference node's is. */
   readonly isExact?: true;
   /** Set if the nodes may compact a log. Returns undefined for a state that does not show that. */
   readonly logExtent?: (state: Json, raft: RaftState | undefined) => LogExtent | undefined;
@@ -73,6 +75,8 @@ export interface RaftReading extends RaftActions {
   readonly hasPlaceholder?: boolean;
   /** The program's own index for the first entry of `raft.log`, if `raft.logFrom` differs from it. */
   readonly givenFrom?: number;
+  /** The index that the first entry of `raft.log` carries, if all entries carry consecutive ones. */
+  readonly firstIndex?: number;
   /** The fields that were left out because they are malformed, one clause each. */
   readonly problems?: readonly Phrase[];
 }

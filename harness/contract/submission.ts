@@ -64,8 +64,8 @@ export interface Manifest {
   readonly api?: ApiOverrides | string;
   /** The file of a client adapter, relative to the manifest. */
   readonly client?: string;
-  /** The GET route that returns a node's state, and the program's own names for Raft's fields. */
-  readonly state?: string | ({ readonly path: string } & RaftFieldNames);
+  /** The GET route that returns a node's state, whether it reads all fields at one moment, and its own names for Raft's. */
+  readonly state?: string | ({ readonly path: string; readonly atomic?: boolean } & RaftFieldNames);
 }
 
 /** What an assignment asks for in runs under random faults. Directed tests and a teacher's rubric ignore it. */

@@ -233,11 +233,11 @@ function samplerOf(
   { revision }: Personality,
 ): StateSampler | undefined {
   const { request } = states.source;
-  const isAtomic = request !== stateCall;
-  const ask = isAtomic ? transport.inspect : client?.ask;
+  const isRoute = request !== stateCall;
+  const ask = isRoute ? transport.inspect : client?.ask;
   const processes = all.filter(({ node }) => states.nodes().includes(node));
-  const isSparing = isAtomic && applies('sparing-samples', revision);
-  return ask && new StateSampler({ simulation, processes, request, ask, isAtomic, isSparing });
+  const isSparing = isRoute && applies('sparing-samples', revision);
+  return ask && new StateSampler({ simulation, processes, request, ask, isRoute, isSparing });
 }
 
 function resultOf(

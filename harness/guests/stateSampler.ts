@@ -21,8 +21,8 @@ export interface SamplerSetup {
   readonly processes: readonly VirtualProcess[];
   readonly request: WireRequest;
   readonly ask: VirtualCluster['ask'];
-  /** Whether `ask` is one request that takes no time. A user's function may send several. */
-  readonly isAtomic: boolean;
+  /** Whether `ask` is one cheap request. A user's function may send several. */
+  readonly isRoute: boolean;
   /** Whether repeated messages wait for a regular sample. */
   readonly isSparing: boolean;
 }
@@ -96,17 +96,17 @@ export class StateSampler {
 
   /** A peer's message has arrived at the node, or it has started, or it is saving its state. */
   soon(node: NodeId): void {
-    const { isAtomic, simulation } = this.setup;
-    if (isAtomic && simulation.feed?.watcher.isOverdue !== true) this.schedule(this.nodes.get(node), delayUs);
+    const { isRoute, simulation } = this.setup;
+    if (isRoute && simulation.feed?.watcher.isOverdue !== true) this.schedule(this.nodes.get(node), delayUs);
   }
 
   private readonly onTimer = (): void => {
-    const { isAtomic, isSparing, simulation } = this.setup;
+    const { isRoute, isSparing, simulation } = this.setup;
     for (const sampled of this.nodes.values()) {
       if (isSparing && sampled.state !== undefined) this.scheduleRegular(sampled);
       else this.schedule(sampled, 0);
     }
-    const isWatched = isAtomic && simulation.feed?.watcher.isWatching === true;
+    const isWatched = isRoute && simulation.feed?.watcher.isWatching === true;
     simulation.scheduler.after(isWatched ? watchedIntervalUs : intervalUs, this.onTimer);
   };
 
@@ -143,7 +143,7 @@ export class StateSampler {
   }
 
   private readonly sample = (sampled: Sampled): void => {
-    const { simulation, request, ask, isAtomic, isSparing } = this.setup;
+    const { simulation, request, ask, isSparing } = this.setup;
     const { process } = sampled;
     const { node, life } = process;
     sampled.isDue = false;
@@ -161,7 +161,7 @@ export class StateSampler {
       if (process.life === life && !process.isMidUpdate)
         simulation.report({
           kind: 'state',
-          sample: { node, life, askedNs, simulatedUs: sampled.sampledUs, outcome, isAtomic },
+          sample: { node, life, askedNs, simulatedUs: sampled.sampledUs, outcome },
         });
     });
   };

@@ -6,7 +6,7 @@
  * their own way. A node's name is learnt from its vote for itself.
  */
 import type { NodeId } from '../../base/ids.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { Fact } from './facts.ts';
 import { Findings, type Check, type Finding, type InvariantName } from './finding.ts';
 
@@ -35,11 +35,12 @@ export class ElectionCheck implements Check {
   private readonly lastWithVote = new Map<NodeId, Fact>();
 
   add(fact: Fact, stored: Fact | undefined): void {
-    const { term, role, vote } = fact;
+    const { term, latestTerm, role, vote } = fact;
+    if (latestTerm !== undefined) this.checkTerm(fact, latestTerm);
     if (term === undefined) return;
     const election: Election = this.elections.get(term) ?? { candidates: new Map(), votes: new Map() };
     this.elections.set(term, election);
-    this.checkTerm(fact, term, stored);
+    if (stored !== undefined) this.checkStoredTerm(fact, term, stored);
     if (role !== undefined) this.checkLeader(fact, election);
     if (role !== undefined && vote !== undefined) this.noteVote(fact, vote, election, stored);
   }
@@ -51,17 +52,25 @@ export class ElectionCheck implements Check {
     return [...this.found.all, ...second.all, ...(this.clearsVotes ? [] : this.forgotten.all)];
   }
 
-  private checkTerm(fact: Fact, term: number, stored: Fact | undefined): void {
-    const { node, life } = fact;
-    const before = this.lastWithTerm.get(node);
-    this.lastWithTerm.set(node, fact);
-    const isSameLife = before?.life === life;
+  private checkTerm(fact: Fact, term: number): void {
+    const before = this.lastWithTerm.get(fact.node);
+    this.lastWithTerm.set(fact.node, fact);
+    if (before?.life === fact.life) this.checkBound(fact, term, before.latestTerm!, '');
+  }
+
+  private checkStoredTerm(fact: Fact, term: number, stored: Fact): void {
     // A term that a node has only heard of in a response need not be stored yet.
-    const hasActed = stored !== undefined && (stored.role === 'leader' || isVote(stored.vote));
-    const bound = isSameLife ? before.term : hasActed ? stored.term : undefined;
-    if (bound === undefined || term >= bound) return;
-    const when = isSameLife ? '' : message('across-restart');
-    this.found.add('one-vote-per-term', [fact], message('term-decreased', { node, bound, term, when }));
+    const hasActed = stored.role === 'leader' || isVote(stored.vote);
+    if (hasActed) this.checkBound(fact, term, stored.term!, message('across-restart'));
+  }
+
+  private checkBound(fact: Fact, term: number, bound: number, when: Phrase): void {
+    if (term >= bound) return;
+    this.found.add(
+      'one-vote-per-term',
+      [fact],
+      message('term-decreased', { node: fact.node, bound, term, when }),
+    );
   }
 
   private checkLeader(fact: Fact, election: Election): void {

@@ -1,15 +1,11 @@
-/**
- * Raft's invariants on logs, as far as samples of their terms prove them.
- *
- * They depend on the index of each entry, so a finding counts only if the indexes in it are confirmed (alignments.ts).
- */
+/** Raft's invariants on logs, as far as samples of their terms prove them. */
 import type { NodeId } from '../../base/ids.ts';
 import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
 import { firstLost, type Fact, type Logged } from './facts.ts';
 import { Findings, type Check, type Finding, type InvariantName } from './finding.ts';
 import type { Terms } from './terms.ts';
 
-export interface CommittedPrefix {
+interface CommittedPrefix {
   readonly terms: Terms;
   readonly fact: Fact;
 }
@@ -37,10 +33,10 @@ export class LogCheck implements Check {
   /** By term: the last entry that a node in that term considered committed, and the first log of its leader. */
   private readonly commits = new Map<number, { index: number; term: number; fact: Fact }>();
   private readonly leaders = new Map<number, Logged>();
-  private readonly isConfirmed: (fact: Fact) => boolean;
+  private readonly isAtomic: boolean;
 
-  constructor(isConfirmed: (fact: Fact) => boolean) {
-    this.isConfirmed = isConfirmed;
+  constructor(isAtomic: boolean) {
+    this.isAtomic = isAtomic;
   }
 
   get checked(): ReadonlySet<InvariantName> {
@@ -48,18 +44,14 @@ export class LogCheck implements Check {
     return hasLaterLeader ? new Set([...this.seen, 'leader-completeness']) : this.seen;
   }
 
-  get confirmedPrefixes(): readonly CommittedPrefix[] {
-    return [...this.prefixes.values()].filter(({ fact }) => this.isConfirmed(fact));
-  }
-
   add(given: Fact, stored: Fact | undefined): void {
     if (given.log === undefined) return;
     const fact = given as Logged;
     const { node, life, log } = fact;
     const before = this.latest.get(node);
-    this.latest.set(node, fact);
+    if (before === undefined || !isPartOf(fact, before)) this.latest.set(node, fact);
     this.highestCommitted = Math.max(this.highestCommitted, log.committed);
-    this.seen.add('monotonic-commit');
+    if (this.isAtomic) this.seen.add('monotonic-commit');
     if (log.end < log.committed)
       this.found.add(
         'monotonic-commit',
@@ -70,9 +62,7 @@ export class LogCheck implements Check {
       this.checkAppendOnly(before, fact);
       this.checkOwnTerm(before, fact, '');
     } else if (stored?.log !== undefined) {
-      if (stored.log.committed > 0 && this.isUnrepaired(before!, fact)) this.seen.add('durable-log');
-      this.checkDurable(stored as Logged, fact);
-      this.checkOwnTerm(stored as Logged, fact, message('across-restart'));
+      this.checkRestart(stored as Logged, before!, fact);
     }
     this.checkMatching(fact);
     this.checkCommitted(fact);
@@ -80,16 +70,12 @@ export class LogCheck implements Check {
   }
 
   findings(): readonly Finding[] {
-    return this.suspicions().filter(({ facts }) => facts.every(this.isConfirmed));
-  }
-
-  /** The findings, if every index is right. */
-  suspicions(): readonly Finding[] {
     return [...this.found.all, ...this.incompleteLeaders()];
   }
 
   private checkAppendOnly(before: Logged, fact: Logged): void {
     if (fact.role !== 'leader' || before.role !== 'leader' || before.term !== fact.term) return;
+    if (!before.log.isCurrent) return;
     this.seen.add('leader-append-only');
     const index = firstLost(before.log.terms, fact.log);
     if (index === undefined) return;
@@ -98,6 +84,15 @@ export class LogCheck implements Check {
       [before, fact],
       message('raft-leader-overwrote', { node: fact.node, term: fact.term!, index }),
     );
+  }
+
+  private checkRestart(stored: Logged, before: Logged, fact: Logged): void {
+    if (this.isAtomic && stored.log.committed > 0 && this.isUnrepaired(before, fact))
+      this.seen.add('durable-log');
+    // A log that lags may not show all that the node has loaded.
+    const loaded = this.isAtomic ? fact : { ...fact, log: { ...fact.log, end: Infinity } };
+    this.checkDurable(stored, loaded);
+    this.checkOwnTerm(stored, loaded, message('across-restart'));
   }
 
   /** A leader that had replaced lost entries would also have brought the restarted node's commit index up to date. */
@@ -156,7 +151,7 @@ export class LogCheck implements Check {
   }
 
   private checkCommitted(fact: Logged): void {
-    this.seen.add('state-machine-safety');
+    if (fact.log.isCurrent) this.seen.add('state-machine-safety');
     const terms = fact.log.terms.between(1, fact.log.committed);
     for (const other of this.prefixes.values()) {
       const index = other.terms.firstDifference(terms);
@@ -180,7 +175,7 @@ export class LogCheck implements Check {
   private noteLeadership(fact: Logged): void {
     const { term, role, log } = fact;
     if (term === undefined) return;
-    if (role === 'leader' && !this.leaders.has(term)) this.leaders.set(term, fact);
+    if (role === 'leader' && log.isCurrent && !this.leaders.has(term)) this.leaders.set(term, fact);
     const index = Math.min(log.committed, log.terms.last);
     const entryTerm = log.terms.at(index);
     if (entryTerm !== undefined && index > (this.commits.get(term)?.index ?? 0))
@@ -208,4 +203,11 @@ export class LogCheck implements Check {
       }
     return found.all;
   }
+}
+
+/** Whether the fact only shows less of an earlier one's log, as it does if its two samples disagree. */
+function isPartOf(fact: Logged, before: Logged): boolean {
+  const isAlike = fact.life === before.life && fact.term === before.term && fact.role === before.role;
+  const { terms } = before.log;
+  return isAlike && fact.log.terms.last < terms.last && firstLost(terms, fact.log) === undefined;
 }

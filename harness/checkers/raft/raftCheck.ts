@@ -1,22 +1,31 @@
 /**
- * Checks Raft's invariants (nodes/raft/invariants.ts) on samples with gaps. It reports only what they prove under every
- * reading that fits them. Which readings fit is known only at the end, so the samples are kept until then.
+ * Checks Raft's invariants (nodes/raft/invariants.ts) on samples with gaps, and reports only what they prove. How the program
+ * numbers its entries is known only at the end, so the samples are kept until then.
  */
 import type { NodeId } from '../../base/ids.ts';
-import { withCoded } from '../../contract/messages/index.ts';
+import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { RaftReading, StateSource } from '../../contract/state.ts';
 import { ActionCheck } from './actionCheck.ts';
-import { Alignments } from './alignments.ts';
+import { compactionSigns } from './compaction.ts';
 import { ElectionCheck } from './electionCheck.ts';
-import { NodeFacts, type Fact } from './facts.ts';
-import { actionInvariantNames, invariantNames } from './finding.ts';
+import { NodeFacts, type Sample } from './facts.ts';
+import { actionInvariantNames, invariantNames, type Finding } from './finding.ts';
 import { LogCheck } from './logCheck.ts';
-import { paperReadings, read, readingsOf, type Reading, type Shown } from './readings.ts';
-import { ShortLogCheck } from './shortLogCheck.ts';
+import {
+  numberingsOf,
+  paperNumbering,
+  renumbered,
+  withOwnIndexes,
+  type Numbering,
+  type Shown,
+} from './numbering.ts';
 import { Terms } from './terms.ts';
 
-export type RaftSample = RaftReading & Pick<Shown, 'node' | 'life' | 'askedNs' | 'timeNs' | 'isAtomic'>;
+export interface RaftSample extends RaftReading, Pick<Sample, 'node' | 'life' | 'askedNs' | 'timeNs'> {
+  /** It is from a route in virtual time, where nothing stalls unnoticed. */
+  readonly isSimulatedRoute?: boolean;
+}
 
 export interface RaftVerdict {
   /** The earliest violation. */
@@ -24,19 +33,24 @@ export interface RaftVerdict {
   /** Every violation, in order of time. */
   readonly failures: readonly InternalFailure[];
   readonly invariants: readonly string[];
-  /** Some logs were checked only in part, because one ended before its commit index or lost its first entries. */
+  /** The logs were not checked, because they have no indexes and show signs of compaction. */
   readonly mayBeCompacted: boolean;
   /** A commit index decreased without a restart. Raft's formal specification allows that. */
   readonly commitWentBack: boolean;
-  /** The reading in whose numbers `failure` is explained. */
-  readonly reading: Reading;
+  /** Set if the program gives indexes, and `failure` is explained in others. */
+  readonly renumbering: Numbering | undefined;
 }
 
-/** What the samples prove under one reading. */
-interface Outcome extends Omit<RaftVerdict, 'failure'> {
-  /** The invariants that are broken if the reading is right, even where no commit index confirms it. */
-  readonly broken: ReadonlySet<string>;
+/** What the samples show under one numbering. */
+interface Outcome {
+  readonly numbering: Numbering;
+  readonly elections: ElectionCheck;
+  readonly logs: LogCheck;
+  readonly commitWentBack: boolean;
 }
+
+/** How long a change may take to reach the disk. A real machine can stall. */
+const settleNs = { simulatedRoute: 300e6, other: 1000e6 };
 
 export class RaftCheck {
   private readonly samples: Shown[] = [];
@@ -46,29 +60,33 @@ export class RaftCheck {
   /** No sample had the fields for any invariant. */
   hasNoFields = true;
   private readonly isExact: boolean;
+  private readonly isAtomic: boolean;
+  private settleNs = settleNs.other;
 
-  constructor({ isExact }: Pick<StateSource, 'isExact'> = {}) {
+  constructor({ isExact, isAtomic }: Pick<StateSource, 'isExact' | 'isAtomic'> = {}) {
     this.isExact = isExact === true;
+    this.isAtomic = this.isExact || isAtomic === true;
   }
 
   add(sample: RaftSample): void {
-    const { raft, hasPlaceholder = false, givenFrom, node, life, askedNs, timeNs, isAtomic } = sample;
+    const { raft, hasPlaceholder = false, givenFrom, firstIndex, node, life, askedNs, timeNs } = sample;
     const { role, term, votedFor, commit, log, logFrom } = raft;
     if ((commit !== undefined && log !== undefined) || (role !== undefined && term !== undefined))
       this.hasNoFields = false;
+    if (sample.isSimulatedRoute === true) this.settleNs = settleNs.simulatedRoute;
     if (this.samples.length < this.checkable) this.actions.add(sample);
     this.samples.push({
       node,
       life,
       askedNs,
       timeNs,
-      isAtomic,
       role,
       term,
-      votedFor,
+      vote: typeof votedFor === 'number' ? String(votedFor) : votedFor,
       commit,
       terms: log && Terms.of(log, 1),
-      logFrom: givenFrom ?? logFrom,
+      from: givenFrom ?? logFrom,
+      firstIndex,
       hasPlaceholder,
     });
   }
@@ -78,65 +96,70 @@ export class RaftCheck {
     this.checkable = Math.min(this.checkable, this.samples.length);
   }
 
-  verdict(): RaftVerdict {
-    const { fitting, possible } = this.isExact ? paperReadings : readingsOf(this.samples);
-    const first = this.outcomeUnder(fitting[0]!);
-    if (first.failures.length === 0 && !first.mayBeCompacted) return verdictOf(first, []);
-    const outcomes = [first, ...fitting.slice(1).map((reading) => this.outcomeUnder(reading))];
-    // A reading that leaves a log short of its commit index fits less well than one that does not.
-    const aligned = outcomes.filter(({ mayBeCompacted }) => !mayBeCompacted);
-    const [best, ...others] = aligned.length > 0 ? aligned : outcomes;
-    return verdictOf(best!, [...others, ...possible.map((reading) => this.outcomeUnder(reading))]);
-  }
-
-  private outcomeUnder(reading: Reading): Outcome {
-    const nodes = new Map<NodeId, NodeFacts>();
-    const givesLogFrom = this.samples.some(({ logFrom }) => logFrom !== undefined);
-    const alignments = new Alignments({ givesLogFrom });
-    const checkable: (readonly [fact: Fact, stored: Fact | undefined])[] = [];
-    for (const [at, sample] of this.samples.entries()) {
-      const facts = nodes.get(sample.node) ?? new NodeFacts(this.isExact);
-      nodes.set(sample.node, facts);
-      const fact = facts.add(read(sample, reading));
-      if (fact === undefined) continue;
-      if (!this.isExact) alignments.add(fact);
-      if (at < this.checkable) checkable.push([fact, facts.stored]);
-    }
-    const doubtful = alignments.doubtfulNodes();
-    const elections = new ElectionCheck();
-    const logs = new LogCheck((fact) => this.isExact || alignments.confirms(fact));
-    const shortLogs = new ShortLogCheck(() => logs.confirmedPrefixes);
-    for (const [fact, stored] of checkable) {
-      elections.add(fact, stored);
-      if (doubtful.has(fact.node)) shortLogs.add(fact);
-      else logs.add(fact, stored);
-    }
-    const checks = [elections, logs, shortLogs];
-    const ofVariables = checks
-      .flatMap((check) => check.findings())
-      .flatMap(({ kind, facts, explanation }) =>
-        facts.slice(-1).map(({ node, timeNs }) => withCoded({ kind, node, timeNs, explanation })),
-      );
-    const failures = [...ofVariables, ...this.actions.failures];
-    const checked = [
+  /** With `isAtomic`, it is the verdict that the samples would get if they were declared so. */
+  verdict(isAtomic = this.isAtomic): RaftVerdict {
+    const samples = withOwnIndexes(this.samples);
+    const { numbering, elections, logs, commitWentBack } = this.mildestOutcome(samples, isAtomic);
+    const isAssumed = !this.isExact && samples.every(({ from }) => from === undefined);
+    const ofLogs = logs.findings();
+    const signs = isAssumed ? compactionSigns(renumbered(samples, numbering)) : undefined;
+    // Logs that agree under the assumption need less doubt than logs that would convict.
+    const mayBeCompacted = (ofLogs.length > 0 ? signs?.hasAny : signs?.endsShort) === true;
+    const explained = (finding: Phrase): Phrase =>
+      isAssumed ? message('assuming-whole-logs', { finding, first: 1 - numbering.commitOffset }) : finding;
+    const failures = [
+      ...elections.findings().map((finding) => failureOf(finding, finding.explanation)),
+      ...(mayBeCompacted ? [] : ofLogs.map((finding) => failureOf(finding, explained(finding.explanation)))),
+      ...this.actions.failures,
+    ].sort((one, other) => one.timeNs - other.timeNs);
+    const checked = new Set<string>([
       ...elections.checked,
-      ...logs.checked,
+      ...(mayBeCompacted ? [] : logs.checked),
       ...this.actions.checked,
       ...failures.map(({ kind }) => kind),
-    ];
+    ]);
+    const isRenumbered = numbering.commitOffset !== 0 || numbering.logOffset !== 0;
     return {
-      failures: failures.sort((one, other) => one.timeNs - other.timeNs),
-      broken: new Set([...failures, ...logs.suspicions()].map(({ kind }) => kind)),
-      invariants: [...invariantNames, ...actionInvariantNames].filter((name) => checked.includes(name)),
-      mayBeCompacted: doubtful.size > 0,
-      commitWentBack: [...nodes.values()].some(({ commitWentBack }) => commitWentBack),
-      reading,
+      failure: failures[0] ?? null,
+      failures,
+      invariants: [...invariantNames, ...actionInvariantNames].filter((name) => checked.has(name)),
+      mayBeCompacted,
+      commitWentBack,
+      renumbering: !isAssumed && isRenumbered && ofLogs.length > 0 ? numbering : undefined,
     };
+  }
+
+  /** That of the numbering under which the logs stay correct for longest. So they convict only if they do under all. */
+  private mildestOutcome(samples: readonly Shown[], isAtomic: boolean): Outcome {
+    const brokenNs = ({ logs }: Outcome): number =>
+      Math.min(...logs.findings().map(({ facts }) => facts.at(-1)!.timeNs));
+    let mildest: Outcome | undefined;
+    for (const numbering of this.isExact ? [paperNumbering] : numberingsOf(samples)) {
+      const outcome = this.outcomeUnder(samples, numbering, isAtomic);
+      if (mildest === undefined || brokenNs(outcome) > brokenNs(mildest)) mildest = outcome;
+      if (brokenNs(mildest) === Infinity) break;
+    }
+    return mildest!;
+  }
+
+  private outcomeUnder(samples: readonly Shown[], numbering: Numbering, isAtomic: boolean): Outcome {
+    const trust = { isAtomic, settleNs: this.isExact ? 0 : this.settleNs };
+    const nodes = new Map<NodeId, NodeFacts>();
+    const [elections, logs] = [new ElectionCheck(), new LogCheck(isAtomic)];
+    for (const sample of renumbered(samples, numbering).slice(0, this.checkable)) {
+      const facts = nodes.get(sample.node) ?? new NodeFacts(trust);
+      nodes.set(sample.node, facts);
+      const fact = facts.add(sample);
+      if (fact === undefined) continue;
+      elections.add(fact, facts.stored);
+      logs.add(fact, facts.stored);
+    }
+    const commitWentBack = [...nodes.values()].some((facts) => facts.commitWentBack);
+    return { numbering, elections, logs, commitWentBack };
   }
 }
 
-function verdictOf({ failures, broken: _, ...rest }: Outcome, others: readonly Outcome[]): RaftVerdict {
-  const isProven = ({ kind }: InternalFailure): boolean => others.every(({ broken }) => broken.has(kind));
-  const proven = failures.filter(isProven);
-  return { ...rest, failures: proven, failure: proven[0] ?? null };
+function failureOf({ kind, facts }: Finding, explanation: Phrase): InternalFailure {
+  const { node, timeNs } = facts.at(-1)!;
+  return withCoded({ kind, node, timeNs, explanation });
 }

@@ -95,7 +95,9 @@ function withItems(rubric: Rubric, items: readonly RubricItem[]): Rubric {
 function withOwnInterface<Rules extends ProgramRules>(rules: Rules): Rules {
   const kept = Object.entries(rules).filter(([name]) => !interfaceRules.includes(name));
   const own = Object.fromEntries(kept) as Rules;
-  return rules.state === undefined ? own : { ...own, state: '/state' };
+  if (rules.state === undefined) return own;
+  const isAtomic = typeof rules.state === 'object' && rules.state.atomic === true;
+  return { ...own, state: isAtomic ? { path: '/state', atomic: true } : '/state' };
 }
 
 /** Drops the item's references to items that were left out. */

@@ -47,6 +47,8 @@ effect. \`GET /leader\` is optional and lets tests target the leader with faults
 After a snapshot, add \`logFrom\`, the index of the first entry in \`log\`. You may also count entries or nodes from 0, or start \`log\` with a
 placeholder of term 0, as long as you do so throughout.
 Ordeal then finds the leader there, and checks Raft's invariants, such as one leader in each term.`,
+  stateAtomic:
+    'Read all its fields at one moment, under the lock that guards them: a single response can show that an invariant is broken.',
   stateRequired:
     'The rubric requires this state: if it is missing or does not follow the node, you lose every item that checks it.',
   faults: `The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
@@ -100,6 +102,8 @@ como un solo sistema.`,
 Tras una instantánea, añade \`logFrom\`, el índice de la primera entrada de \`log\`. También puedes contar las entradas o los nodos desde 0, o empezar
 \`log\` con una entrada de relleno de término 0, siempre que lo hagas de forma coherente.
 Así Ordeal encuentra al líder y comprueba los invariantes de Raft, como que haya un solo líder por término.`,
+  stateAtomic:
+    'Lee todos sus campos en un mismo momento, con el cerrojo que los protege: una sola respuesta puede mostrar que se viola un invariante.',
   stateRequired:
     'La rúbrica exige este estado: si falta o no refleja el nodo, pierdes todos los criterios que lo comprueban.',
   faults: `Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
@@ -142,6 +146,7 @@ export function readme(spec: ReadmeSpec): string {
       ? [table(words.routes, routesOf(model, hasLeader)), words.failures, hasLeader && words.leaders]
       : []),
     starter && [words.state, ...(model === 'raft' ? [words.raftState] : [])].join('\n'),
+    starter && typeof rubric.state === 'object' && rubric.state.atomic === true && words.stateAtomic,
     starter && rubric.state && words.stateRequired,
     model !== undefined && words.faults,
     // Functions have their own deadlines.

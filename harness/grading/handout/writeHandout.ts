@@ -120,8 +120,8 @@ function filesFor(
   return { [starter.name]: withCommentsIn(text, spec.language), ...handoutFiles(spec) };
 }
 
-/** The hand-out asks a Raft for its state, so its rubric can require it. */
+/** The hand-out asks a Raft for its state from one moment, so its rubric can require that. */
 function assignmentFor(model: string): Rubric {
   const { items, ...rubric } = loadRubric(model);
-  return { ...rubric, ...(model === 'raft' && { state: '/state' }), items };
+  return { ...rubric, ...(model === 'raft' && { state: { path: '/state', atomic: true } }), items };
 }

@@ -45,11 +45,27 @@ export function readRaft(state: Json, names: RaftFieldNames = {}): RaftReading {
     return value === undefined ? [] : [[field, value] as const];
   });
   const raft: RaftState = Object.fromEntries(fields);
-  const values = raft.log && entryValuesOf(fieldAt(state, names.log ?? 'log') as readonly Json[]);
+  const entries = raft.log && (fieldAt(state, names.log ?? 'log') as readonly Json[]);
+  const values = entries && entryValuesOf(entries);
   const isLearner = learner.test(roleWordOf(fieldAt(state, names.role ?? 'role')));
   const reading = fromFirstEntry({ ...raft, ...(values && { values }) });
+  const firstIndex = entries && firstIndexOf(entries.slice(reading.hasPlaceholder === true ? 1 : 0));
   const actions = actionsIn(state, names, problems);
-  return { ...reading, ...actions, ...(isLearner && { isLearner }), problems };
+  return {
+    ...reading,
+    ...actions,
+    ...(isLearner && { isLearner }),
+    ...(firstIndex !== undefined && { firstIndex }),
+    problems,
+  };
+}
+
+/** Indexes that are not consecutive mean something else. */
+function firstIndexOf(entries: readonly Json[]): number | undefined {
+  const indexOf = (entry: Json | undefined): number | undefined => integerOf(fieldOf(entry, 'index'));
+  const first = indexOf(entries[0]);
+  if (first === undefined || first < 0) return undefined;
+  return entries.every((entry, at) => indexOf(entry) === first + at) ? first : undefined;
 }
 
 /** These fields have no default names, since programs use the same words for an index, or for the votes that they received. */

@@ -56,10 +56,10 @@ export class StatePolls {
   private ask(node: NodeId, askedNs: number): void {
     if ([...this.ending.values()].some((nodes) => nodes.includes(node))) return;
     const { watch, requests, clock } = this;
-    const { request, isExact: isAtomic = false } = watch.source;
+    const { request } = watch.source;
     const life = this.lifeOf(node);
     const onOutcome = (outcome: WireOutcome): void => {
-      if (life === this.lifeOf(node)) watch.add({ node, life, askedNs, outcome, isAtomic }, clock.nowNs);
+      if (life === this.lifeOf(node)) watch.add({ node, life, askedNs, outcome }, clock.nowNs);
     };
     requests.request({ purpose: `state ${node} ${life}`, node, request, timeoutMs, onOutcome }, askedNs);
   }

@@ -12,7 +12,9 @@ import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
 import {
   raftSummary,
+  stateCall,
   type InvariantFindings,
+  type RaftReading,
   type SampledStates,
   type StateFindings,
   type StateSource,
@@ -70,9 +72,10 @@ export class StateWatch implements SampledStates {
     if ((this.lives.get(node) ?? life) !== life) this.onEnded();
     this.lives.set(node, life);
     const reading = this.source.raft?.read(state);
-    this.log.add(timeNs, node, life, state, reading?.raft, simulatedUs);
+    const shown = reading && withFirstIndex(reading);
+    this.log.add(timeNs, node, life, state, shown, simulatedUs);
     this.onView?.(node, {
-      ...viewOf(state, reading?.raft),
+      ...viewOf(state, shown),
       sampledNs: timeNs,
       isLearner: reading?.isLearner,
       commit: this.commitIn(state, reading?.raft),
@@ -80,7 +83,8 @@ export class StateWatch implements SampledStates {
     });
     if (reading === undefined || !this.isChecking()) return;
     for (const problem of reading.problems ?? []) this.note(problem);
-    this.check.add({ ...sample, ...reading, timeNs });
+    const isSimulatedRoute = simulatedUs !== undefined && this.source.request !== stateCall;
+    this.check.add({ ...sample, ...reading, timeNs, isSimulatedRoute });
     this.progress.onSample(node, reading.raft, sample.askedNs);
     this.latest.set(node, reading.raft);
     this.onRaft(node, reading.raft);
@@ -156,7 +160,14 @@ export class StateWatch implements SampledStates {
     if (why !== undefined)
       return { ...unchecked, warnings: [...warnings, message('invariants-unchecked', { why })] };
     if (failure === null && this.stopWarning !== undefined) warnings.push(this.stopWarning);
+    if (failure === null && this.wouldFailIfAtomic()) warnings.push(message('broken-if-atomic', { name }));
     return { ...unchecked, failure, invariants, warnings: [...warnings, ...remarksOn(verdict, name)] };
+  }
+
+  /** Only a route can be declared atomic. */
+  private wouldFailIfAtomic(): boolean {
+    const { request, isAtomic, isExact } = this.source;
+    return request !== stateCall && !isAtomic && !isExact && this.check.verdict(true).failure !== null;
   }
 
   private stopAt(fault: string): void {
@@ -203,6 +214,11 @@ export class StateWatch implements SampledStates {
   }
 }
 
+/** For people to read. */
+function withFirstIndex({ raft, firstIndex = 1 }: RaftReading): RaftState {
+  return firstIndex > 1 ? { logFrom: firstIndex, ...raft } : raft;
+}
+
 function viewOf(state: JsonObject, raft: RaftState = {}): NodeView {
   return {
     isLeader: raft.role === 'leader',
@@ -212,20 +228,14 @@ function viewOf(state: JsonObject, raft: RaftState = {}): NodeView {
 }
 
 function remarksOn(
-  { mayBeCompacted, commitWentBack, failure, failures, invariants, reading }: RaftVerdict,
+  { mayBeCompacted, commitWentBack, failure, failures, renumbering }: RaftVerdict,
   name: Phrase,
 ): Phrase[] {
   const remarks: Phrase[] = [];
-  if (mayBeCompacted && failure === null)
-    remarks.push(
-      message(invariants.includes('log-matching') ? 'some-logs-compacted' : 'log-compacted', { name }),
-    );
+  if (mayBeCompacted && failure === null) remarks.push(message('log-compacted', { name }));
   // The remark calls harmless what that failure reports.
   if (commitWentBack && failures.every(({ kind }) => kind !== 'monotonic-apply'))
     remarks.push(message('commit-decreased', { name }));
-  if (failure !== null && (reading.commitOffset !== 0 || reading.logOffset !== 0))
-    remarks.push(
-      message('own-numbering', { name, commitOffset: reading.commitOffset, logOffset: reading.logOffset }),
-    );
+  if (renumbering !== undefined) remarks.push(message('own-numbering', { name, ...renumbering }));
   return remarks;
 }

@@ -13,10 +13,11 @@ export function stateSourceOf(
   adapter: Adapter<unknown> | undefined,
 ): StateSource | undefined {
   if (state === undefined && adapter?.state === undefined) return undefined;
-  const { path, ...names } = typeof state === 'object' ? state : { path: state };
+  const { path, atomic, ...names } = typeof state === 'object' ? state : { path: state, atomic: false };
   return {
     request: path === undefined ? stateCall : { method: 'GET', path },
     name: path === undefined ? message('adapter-state') : `GET ${path}`,
+    ...(atomic === true && { isAtomic: true }),
     ...(model === 'raft' && {
       raft: { read: (json) => readRaft(json, names), isDurable: durable !== false },
       logExtent: (_, raft) => logExtentOf(raft),

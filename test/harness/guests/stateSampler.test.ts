@@ -18,7 +18,7 @@ function follower(isSparing = true) {
     processes: [{ node, life: 1, ranUs: Infinity, observe() {} }, { node: peer }],
     request: { method: 'GET', path: '/state' },
     ask,
-    isAtomic: true,
+    isRoute: true,
     isSparing,
   } as unknown as SamplerSetup);
   const exchange = (atMs: number, text = 'beat', reply = 'ok', to = peer): void => {

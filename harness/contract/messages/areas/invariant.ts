@@ -58,6 +58,13 @@ export const invariantMessages = {
     es: ({ node, committed, end }) =>
       `${node} ha confirmado la entrada ${committed}, pero su log termina en el índice ${end}`,
   }),
+  'assuming-whole-logs': entry<Texts<'finding' | 'first'>>({
+    en: ({ finding, first }) =>
+      `${finding} (assuming that "log" starts at the first entry, and that "commit" counts from ${first}; after a snapshot, add "logFrom")`,
+    es: ({ finding, first }) =>
+      `${finding} (suponiendo que "log" empieza en la primera entrada, y que "commit" cuenta desde ${first}; tras una instantánea, añade "logFrom")`,
+  }),
+  // This and the next are only in stored runs.
   'short-without-snapshot': entry<Texts<'node' | 'committed' | 'end' | 'otherNode'>>({
     en: ({ node, committed, end, otherNode }) =>
       `${node} has committed entry ${committed}, but its log ends at index ${end}. No snapshot explains that, because its terms fit no later part of ${otherNode}'s log`,

@@ -195,11 +195,18 @@ export const stateMessages = {
     es: ({ name }) =>
       `no se comprobaron los invariantes de los logs, porque un "log" de ${name} terminaba antes de su índice de commit o perdió sus primeras entradas. O bien ese nodo perdió entradas confirmadas, lo cual es un error, o bien tomó una instantánea y debe indicar el índice de su primera entrada en "logFrom"`,
   }),
+  // Only in stored runs.
   'some-logs-compacted': entry<Texts<'name'>>({
     en: ({ name }) =>
       `the invariants on logs were checked only at some nodes, because a "log" from ${name} ended before its commit index or lost its first entries. Either that node has lost committed entries, which is a bug, or it has taken a snapshot and must give the index of its first entry as "logFrom"`,
     es: ({ name }) =>
       `los invariantes de los logs solo se comprobaron en algunos nodos, porque un "log" de ${name} terminaba antes de su índice de commit o perdió sus primeras entradas. O bien ese nodo perdió entradas confirmadas, lo cual es un error, o bien tomó una instantánea y debe indicar el índice de su primera entrada en "logFrom"`,
+  }),
+  'broken-if-atomic': entry<Texts<'name'>>({
+    en: ({ name }) =>
+      `some states from ${name} would break an invariant, but fields from different moments or a log that lags can explain them. If the route reads all fields at one moment, add "atomic": true beside "path" in "state" to have them judged`,
+    es: ({ name }) =>
+      `algunos estados de ${name} violarían un invariante, pero pueden deberse a campos de momentos distintos o a un log retrasado. Si la ruta lee todos los campos en un mismo momento, añade "atomic": true junto a "path" en "state" para que se juzguen`,
   }),
   'record-incomplete': entry({
     en: () =>

@@ -1,16 +1,15 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
-import { NodeFacts } from '../../../../harness/checkers/raft/facts.ts';
-import type { Read } from '../../../../harness/checkers/raft/readings.ts';
+import { NodeFacts, type Sample } from '../../../../harness/checkers/raft/facts.ts';
 import { Terms } from '../../../../harness/checkers/raft/terms.ts';
 import type { RaftState } from '../../../../harness/contract/trace.ts';
 
 function watched(isAtomic: boolean) {
-  const facts = new NodeFacts();
+  const facts = new NodeFacts({ isAtomic, settleNs: 300e6 });
   const add = (ms: number, { role, term, votedFor, commit, log }: RaftState, life = 0) => {
-    const when = { node: nodeId(1), life, askedNs: ms * 1e6, timeNs: ms * 1e6, isAtomic };
+    const when = { node: nodeId(1), life, askedNs: ms * 1e6, timeNs: ms * 1e6 };
     const vote = typeof votedFor === 'number' ? String(votedFor) : votedFor;
-    const sample: Read = { ...when, role, term, vote, commit, terms: log && Terms.of(log, 1) };
+    const sample: Sample = { ...when, role, term, vote, commit, terms: log && Terms.of(log, 1) };
     return facts.add(sample);
   };
   return { facts, add };
@@ -44,9 +43,9 @@ describe('samples that may be torn', () => {
   });
 
   it('give bounds on the log and the commit index, if both have them', () => {
-    const state = { commit: 1, log: [1, 1] };
-    const { log } = agreed(state, { commit: 2, log: [1, 2, 2] });
-    assert.deepEqual(log, { terms: Terms.of([1], 1), end: 3, committed: 1 });
+    const state = { term: 1, commit: 1, log: [1, 1] };
+    const { log } = agreed(state, { term: 1, commit: 2, log: [1, 2, 2] });
+    assert.deepEqual(log, { terms: Terms.of([1], 1), end: 3, committed: 1, isCurrent: true });
     for (const fact of [agreed(state, {}), agreed({}, state)]) assert.equal(fact.log, undefined);
   });
 });
@@ -81,9 +80,9 @@ describe('what must survive a restart', () => {
   }
   const untilTwoSeconds = Array.from({ length: 41 }, (_, at) => 50 * at);
 
-  it('was shown 300 ms earlier in virtual time', () => assert.equal(storedMs(true, untilTwoSeconds), 1700));
-  it('was shown a second earlier on a real machine', () =>
-    assert.equal(storedMs(false, untilTwoSeconds), 1000));
+  it('was shown long enough before', () => assert.equal(storedMs(true, untilTwoSeconds), 1700));
+  it('counts as shown from the first of two samples', () =>
+    assert.equal(storedMs(false, untilTwoSeconds), 1750));
   it('is nothing if the node may have been paused since', () =>
     assert.equal(storedMs(true, [0, 5000, 9000]), undefined));
 });

@@ -37,9 +37,9 @@ describe('the check, on the states of the simulated reference model', () => {
   }
 
   function checked(samples: readonly Sample[], isAtomic: boolean): RaftVerdict {
-    const check = new RaftCheck();
+    const check = new RaftCheck(isAtomic ? { isAtomic } : {});
     for (const { node, life, timeNs, raft } of samples)
-      check.add({ node: node as NodeId, life, askedNs: timeNs, timeNs, raft, isAtomic });
+      check.add({ node: node as NodeId, life, askedNs: timeNs, timeNs, raft, isSimulatedRoute: true });
     return check.verdict();
   }
 

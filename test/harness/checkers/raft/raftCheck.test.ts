@@ -17,17 +17,23 @@ const [leader, candidate, follower] = [as('leader'), as('candidate'), as('follow
 /** Long enough for a node to have stored it. */
 const held = (step: Step): Step[] => Array.from({ length: 12 }, () => step);
 const logOf = (commit: number, ...log: number[]): JsonObject => ({ commit, log });
-/** All nodes end with the same log, as after a run's recovery. */
+/** All nodes get the same log, as after a run's recovery, and then commit one more entry. */
 const healed = (term: number, ...log: number[]): Step[] =>
-  [1, 2, 3].map((node) => follower(node, term, logOf(log.length, ...log)));
+  [log, [...log, term]].flatMap((terms) =>
+    [1, 2, 3].map((node) => follower(node, term, logOf(terms.length, ...terms))),
+  );
 
-function verdictOf(steps: readonly Step[], isAtomic = true, check = new RaftCheck()): RaftVerdict {
+function verdictOf(
+  steps: readonly Step[],
+  isAtomic = true,
+  check = new RaftCheck(isAtomic ? { isAtomic } : {}),
+): RaftVerdict {
   const lives = new Map<number, number>();
   for (const [at, [node, state]] of steps.entries()) {
     const life = lives.get(node) ?? 0;
     const times = { askedNs: at * 100e6, timeNs: at * 100e6 };
     if (state === 'restart') lives.set(node, life + 1);
-    else check.add({ node: nodeId(node), life, isAtomic, ...times, ...readRaft(state) });
+    else check.add({ node: nodeId(node), life, isSimulatedRoute: true, ...times, ...readRaft(state) });
   }
   return check.verdict();
 }
@@ -157,7 +163,10 @@ describe('the check of sampled Raft states', () => {
   for (const [kind, explanation, wrong, ...twins] of cases)
     it(`finds that ${explanation}, and nothing in its twins`, () => {
       const { failure } = verdictOf(wrong);
-      assert.deepEqual([failure?.kind, failure?.explanation], [kind, explanation]);
+      assert.deepEqual(
+        [failure?.kind, failure?.explanation.replace(/ \(assuming .*/, '')],
+        [kind, explanation],
+      );
       for (const [at, twin] of twins.entries()) assert.equal(verdictOf(twin).failure, null, `twin ${at}`);
     });
 
@@ -171,6 +180,36 @@ describe('the check of sampled Raft states', () => {
       follower(1, 2, logOf(4, 1, 1, 1)),
     ];
     assert.equal(verdictOf([...short, ...held(follower(1, 2, logOf(4, 1, 1, 1, 1)))], false).failure, null);
+  });
+
+  it('convicts a log that may lag only once it has an entry of the current term', () => {
+    const committed = held(leader(1, 2, logOf(2, 1, 2)));
+    const numbered = ([node, state]: Step): Step => [
+      node,
+      state === 'restart' ? state : { ...state, logFrom: 1 },
+    ];
+    const kindsOf = (...steps: Step[]) =>
+      [false, true].map(
+        (isAtomic) => verdictOf([...committed, ...steps].map(numbered), isAtomic).failure?.kind,
+      );
+    const [safety, completeness] = ['state-machine-safety', 'leader-completeness'];
+    assert.deepEqual(kindsOf(...held(follower(2, 3, logOf(2, 1, 1)))), [undefined, safety]);
+    assert.deepEqual(kindsOf(...held(follower(2, 3, logOf(2, 1, 1, 3)))), [safety, safety]);
+    assert.deepEqual(kindsOf(...held(leader(2, 3, logOf(0, 1)))), [undefined, completeness]);
+    assert.deepEqual(kindsOf(...held(leader(2, 3, logOf(0, 1, 3)))), [completeness, completeness]);
+    assert.deepEqual(kindsOf(...held(follower(2, 2, logOf(3, 1)))), [undefined, 'monotonic-commit']);
+    assert.deepEqual(kindsOf([1, 'restart'], ...held(follower(1, 2, logOf(0)))), [undefined, 'durable-log']);
+  });
+
+  it('finds in samples that may be torn what one field proves', () => {
+    const kindOf = (...steps: Step[][]) => verdictOf(steps.flat(), false).failure?.kind;
+    assert.equal(kindOf([14, 22, 15].map((term) => follower(1, term))), 'one-vote-per-term');
+    const [long, short] = [logOf(0, 1, 1), logOf(0, 1)].map((log) =>
+      held(follower(1, 1, { logFrom: 1, ...log })),
+    );
+    assert.equal(kindOf(long!, short!), 'durable-log');
+    const snapshot = held(follower(1, 4, { logFrom: 7, ...logOf(6, 4) }));
+    assert.equal(kindOf(snapshot, held(follower(1, 6, { logFrom: 4, ...logOf(6) }))), 'monotonic-commit');
   });
 
   it('lists only the invariants that the fields allow', () => {
@@ -187,6 +226,7 @@ describe('the limits of what samples prove', () => {
   const forgets = [...held(leader(1, 2, votes(1))), restart(1), follower(1, 2, votes(null))];
   const votesTwice = [...twoCandidates, ...voteThenOther, ...twoCandidates];
   const truncates = [leader(1, 2, logOf(1, 1, 2, 2, 2, 2)), leader(1, 2, logOf(1, 1, 2, 2))];
+  const shrinks = [leader(1, 1, logOf(2, 1, 1, 1)), leader(1, 1, logOf(2, 1, 1))];
   const differ = [follower(1, 3, logOf(0, 1, 3)), follower(2, 3, logOf(0, 2, 3))];
   /** Logs of a later term that match their commit indexes, and contradict nothing. */
   const later = [1, 2, 3].map((node) => follower(node, 9, after(20, 20, 9)));
@@ -288,10 +328,18 @@ describe('the limits of what samples prove', () => {
       'then voted for n2',
     ],
 
-    'a truncation, if the log never matches its commit index': [truncates],
-    'a truncation, if the log matched only before it': [[leader(1, 2, logOf(1, 1)), ...truncates]],
+    'a truncation that leaves a term where it started': [truncates, 'at index 4 .assuming that "log" starts'],
+    'a truncation that may be a snapshot': [shrinks],
+    'the same, if the log says where it starts': [
+      [leader(1, 1, after(1, 2, 1, 1, 1)), leader(1, 1, after(1, 2, 1, 1))],
+      'at index 3$',
+    ],
+    'the same, if the log holds a later commit in the end': [
+      [...shrinks, leader(1, 1, logOf(3, 1, 1, 1))],
+      'at index 3 .* counts from 1',
+    ],
     'an incomplete leader that commits nothing, if a term starts where it did': [
-      [...healed(2, 1, 2), leader(1, 2, logOf(3, 1, 2, 2)), leader(2, 3, logOf(2, 1, 2, 3, 3))],
+      [follower(2, 2, logOf(2, 1, 2)), leader(1, 2, logOf(3, 1, 2, 2)), leader(2, 3, logOf(2, 1, 2, 3, 3))],
       'lacks entry 3',
     ],
     'a leader that commits nothing, if compaction has moved its terms': [
@@ -301,52 +349,13 @@ describe('the limits of what samples prove', () => {
       [...healed(1, 1), leader(1, 2, after(5, 7, 2, 2, 2)), leader(2, 3, after(4, 4, 1, 2, 3, 3, 3))],
       'lacks entry 7',
     ],
-    'a truncation, if the log matches a commit index from 0': [
-      [...truncates, leader(1, 2, logOf(2, 1, 2, 2))],
-      'at index 4',
-    ],
-    'a truncation, if the log matches only a lower commit index': [
-      [
-        leader(1, 2, logOf(2, 1, 2, 2, 2, 2)),
-        leader(1, 2, logOf(2, 1, 2, 2, 2)),
-        restart(1),
-        follower(1, 3, logOf(1, 1, 2)),
-      ],
-    ],
-    'a truncation, if nothing is ever committed': [[leader(1, 2, logOf(0, 2, 2)), leader(1, 2, logOf(0, 2))]],
-    'a truncation in the last sample': [[truncates[0]!, leader(1, 2, logOf(1, 1))], 'at index 2'],
-    'a truncation, if another log ends short': [
-      [...truncates, ...later, follower(4, 9, logOf(20, 9))],
-      'at index 4',
-    ],
-    'a truncation, if its own log ends short': [[...truncates, ...later, follower(1, 9, logOf(21, 9))]],
-    'a short log that is the start of the others': [
-      [...healed(3, 1, 1, 2, 2, 2), follower(3, 3, logOf(5, 1))],
-      "n3 has committed entry 5, but its log ends at index 1. No snapshot .* of n1's log",
-    ],
-    'a short log that lacks the end of its last term': [
-      [...healed(3, 1, 1, 2, 2, 2), follower(3, 3, logOf(5, 1, 1, 2))],
-      'ends at index 3',
-    ],
-    'a short log that is the end of the others': [
-      [...healed(3, 1, 1, 2, 2, 2), follower(3, 3, logOf(5, 1, 2, 2, 2))],
-    ],
-    'a short log with one term, like the others': [[...healed(1, 1, 1, 1, 1), follower(3, 1, logOf(4, 1))]],
-    'a short log without a committed entry': [[...healed(4, 1, 2, 2, 2), follower(3, 4, logOf(4, 3, 3))]],
-    'an empty log after a commit': [[...healed(2, 1, 2), follower(3, 2, logOf(2))]],
+    'a truncation, if another log ends short': [[...truncates, follower(3, 2, logOf(20, 2))]],
     'logs of which only the first entries are shown': [
       [
         follower(1, 2, logOf(3, 1, 1, 2)),
         follower(2, 2, logOf(3, 1, 1, 2)),
         follower(2, 2, logOf(6, 1, 1, 2)),
       ],
-    ],
-    'a short log that loses its current term': [
-      [follower(3, 2, logOf(28, 1, 2, 2)), follower(3, 2, logOf(28, 1))],
-      'n3 lost its entries of term 2 while in that term',
-    ],
-    'a short log whose last term a later leader overwrites': [
-      [follower(3, 2, logOf(28, 1, 2, 2)), follower(3, 3, logOf(28, 1, 1))],
     ],
     'a truncation, beside a node that committed nothing': [
       [...truncates, ...later, follower(4, 9, logOf(0))],
@@ -378,7 +387,6 @@ describe('the limits of what samples prove', () => {
       'lost entry 3 across a restart',
     ],
     'a restart after samples without a log': [[...held(follower(1, 2)), restart(1), ...later]],
-    'logs that differ, if only one matches its commit index later': [[...differ, later[0]!]],
     'one node with two logs that differ': [
       [differ[0]!, follower(1, 4, logOf(0, 2, 3)), ...later],
       'two logs of n1 both',

@@ -42,7 +42,7 @@ function show({ progress, port }: FinishedRun, states: readonly { role: string; 
   });
   for (const [at, body] of states.entries()) {
     const outcome = { kind: 'answer', status: 200, body } as const;
-    watch.add({ node: nodeId(at + 1), life: 0, askedNs: 0, outcome, isAtomic: true }, port.nowNs);
+    watch.add({ node: nodeId(at + 1), life: 0, askedNs: 0, outcome }, port.nowNs);
   }
 }
 

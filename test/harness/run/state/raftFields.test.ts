@@ -79,6 +79,14 @@ describe("a field of Raft's state", () => {
     assert.deepEqual(problems, ['it has no field "raft.term"', 'it has no field "constructor"']);
   });
 
+  it('has indexes only if every entry carries the next one', () => {
+    const logs = [[7, 8], [0, 1], [7, 9], [7, null], []];
+    assert.deepEqual(
+      logs.map((indexes) => readRaft({ log: indexes.map((index) => ({ term: 1, index })) }).firstIndex),
+      [7, 0, undefined, undefined, undefined],
+    );
+  });
+
   it('has a placeholder only at the start of a log', () => {
     const states: Json[] = [{ log: [0, 1] }, { log: [] }, { log: [1] }, { log: [1, 0] }];
     assert.deepEqual(

@@ -11,7 +11,6 @@ function polling() {
   const watch = new StateWatch({ source, nodes: () => [node, nodeId(2)], onRaft: () => undefined });
   const samples: string[] = [];
   watch.add = (sample) => {
-    assert.equal(sample.isAtomic, false);
     samples.push(`${sample.node} in life ${sample.life}`);
   };
   let sent = 0;

@@ -16,14 +16,19 @@ const ok = (body: Json): WireOutcome => ({ kind: 'answer', status: 200, body });
 
 function watchOf(isDurable = true, names?: RaftFieldNames): StateWatch {
   const raft = { read: (state: Json) => readRaft(state, names), isDurable };
-  const source = { request: { method: 'GET', path: '/state' }, name: 'GET /state', raft } as const;
+  const source = {
+    request: { method: 'GET', path: '/state' },
+    name: 'GET /state',
+    isAtomic: true,
+    raft,
+  } as const;
   return new StateWatch({ source, nodes: () => [], onRaft: () => undefined });
 }
 
 /** The nodes take turns. */
 function findingsOf(outcomes: readonly WireOutcome[], watch = watchOf()) {
   for (const [at, outcome] of outcomes.entries())
-    watch.add({ node: nodeId(1 + (at % 2)), life: 0, askedNs: at, outcome, isAtomic: true }, at);
+    watch.add({ node: nodeId(1 + (at % 2)), life: 0, askedNs: at, outcome }, at);
   return english(watch.findings());
 }
 
@@ -55,7 +60,7 @@ describe('the samples of a declared route', () => {
       if (step === 'write')
         for (const type of ['invoke', 'ok'] as const)
           watch.onOperation({ index: at, timeNs: at, process: 0, type, f: 'write', value: at }, at);
-      else watch.add({ node: nodeId(1), life: 0, askedNs: at, outcome: ok(step), isAtomic: true }, at);
+      else watch.add({ node: nodeId(1), life: 0, askedNs: at, outcome: ok(step) }, at);
     return english(watch.findings());
   }
 
@@ -104,9 +109,10 @@ describe('the samples of a declared route', () => {
   });
 
   it('say how entries were renumbered in an explanation', () => {
-    const { failure, warnings: given } = after(led(-1, []), led(0, [1, 1]), led(0, [1]));
+    const fromZero = (state: Json): Json => ({ ...(state as object), logFrom: 0 });
+    const { failure, warnings: given } = after(...[led(-1, []), led(0, [1, 1]), led(0, [1])].map(fromZero));
     assert.match(failure?.explanation ?? '', /at index 2$/);
-    assert.match(given.join(), /adding 1 to "commit" and 0 to "logFrom"/);
+    assert.match(given.join(), /adding 1 to "commit" and 1 to "logFrom"/);
   });
 
   it('give no warning for a node that is down or recovering', () => {
@@ -235,7 +241,7 @@ describe('a watch on the state', () => {
 
   it('notices from its samples that a node without a disk has restarted', () => {
     const watch = watchOf(false);
-    watch.add({ node, life: 1, askedNs: 0, outcome: leads, isAtomic: true }, 0);
+    watch.add({ node, life: 1, askedNs: 0, outcome: leads }, 0);
     assert.equal(findingsOf([leads, leads], watch).failure, null);
   });
 
@@ -343,7 +349,7 @@ describe('applied commands and sent votes', () => {
     const verdictOn = (state: Json): string => {
       const { problems = [], ...reading } = readRaft(state, { led: 'led', restored: 'restored' });
       const check = new RaftCheck();
-      check.add({ ...reading, node: nodeId(1), life: 1, askedNs: 0, timeNs: 0, isAtomic: true });
+      check.add({ ...reading, node: nodeId(1), life: 1, askedNs: 0, timeNs: 0 });
       const { failure, invariants } = check.verdict();
       return [...invariants, ...problems.map(inEnglish), ...(failure ? [failure.explanation] : [])].join(
         ': ',

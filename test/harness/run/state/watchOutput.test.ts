@@ -12,7 +12,7 @@ import { StateWatch, type StateWatchOptions } from '../../../../harness/run/stat
 import { english } from '../../../english.ts';
 
 const route = { request: { method: 'GET', path: '/state' }, name: 'GET /state' } as const;
-const ofRaft: StateSource = { ...route, raft: { read: readRaft, isDurable: true } };
+const ofRaft: StateSource = { ...route, isAtomic: true, raft: { read: readRaft, isDurable: true } };
 const leads = { role: 'leader', term: 2 };
 
 /** Two nodes take turns, after the command. */
@@ -25,7 +25,7 @@ function watchAfter(
   if (command !== undefined) watch.onCommand(command);
   for (const [at, body] of states.entries()) {
     const outcome = { kind: 'answer', status: 200, body } as const;
-    watch.add({ node: nodeId(1 + (at % 2)), life: 0, askedNs: at, outcome, isAtomic: true }, at);
+    watch.add({ node: nodeId(1 + (at % 2)), life: 0, askedNs: at, outcome }, at);
   }
   return watch;
 }
@@ -124,10 +124,22 @@ describe('the findings of a watch', () => {
     assert.deepEqual(watchAfter([]).findings().invariants, []);
   });
 
-  it('say if only some logs were checked', () => {
+  it('name the field that a compacted log lacks', () => {
     const whole = { ...leads, commit: 3, log: [2, 2, 2] };
     const watch = watchAfter([leads, { ...whole, role: 'follower', log: [2] }, whole]);
-    assert.deepEqual(watch.findings().warnings, [message('some-logs-compacted', { name: route.name })]);
+    assert.deepEqual(watch.findings().warnings, [message('log-compacted', { name: route.name })]);
+  });
+
+  it('say what declaring the state atomic would find, without accusing', () => {
+    const states = [leads, leads, { role: 'follower', term: 2 }];
+    const { isAtomic: _, ...source } = ofRaft;
+    const { failure, warnings } = watchAfter(states, { source }).findings();
+    assert.deepEqual([failure, warnings], [null, [message('broken-if-atomic', { name: route.name })]]);
+  });
+
+  it("show a log at its entries' own indexes", () => {
+    const [kept] = watchAfter([{ log: [{ term: 2, index: 27 }] }]).findings().states;
+    assert.deepEqual(kept?.raft, { logFrom: 27, log: [2] });
   });
 
   it('do not say what was left unchecked if they have a violation', () => {

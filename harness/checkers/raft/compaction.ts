@@ -1,0 +1,45 @@
+/** Signs that a program which gives no indexes has dropped the start of a log. Its entries' indexes are then unknown. */
+import type { NodeId } from '../../base/ids.ts';
+import type { Sample } from './facts.ts';
+import type { Terms } from './terms.ts';
+
+export interface CompactionSigns {
+  /** Some node's last log ends before its commit index. */
+  readonly endsShort: boolean;
+  /** Some log has been short or has lost entries, and has not been seen whole since. */
+  readonly hasAny: boolean;
+}
+
+interface Watched {
+  readonly terms: Terms;
+  readonly commit: number;
+  readonly highestCommit: number;
+  /** The highest commit index at the latest sign. */
+  readonly signAt: number | undefined;
+}
+
+/** A compacted log never again holds all that is committed. So a sign is void if the log ends at a later commit index in the end. */
+export function compactionSigns(samples: readonly Sample[]): CompactionSigns {
+  const nodes = new Map<NodeId, Watched>();
+  for (const { node, terms, commit } of samples) {
+    if (terms === undefined || commit === undefined) continue;
+    const before = nodes.get(node);
+    const highestCommit = Math.max(commit, before?.highestCommit ?? 0);
+    const isSign = terms.last < commit || (before !== undefined && mayHaveMoved(before.terms, terms));
+    nodes.set(node, { terms, commit, highestCommit, signAt: isSign ? highestCommit : before?.signAt });
+  }
+  const last = [...nodes.values()];
+  return {
+    endsShort: last.some(({ terms, commit }) => terms.last < commit),
+    hasAny: last.some(
+      ({ terms, commit, signAt }) => signAt !== undefined && !(commit > signAt && commit === terms.last),
+    ),
+  };
+}
+
+/** A log has not moved if it has only grown, or if its second term starts where it did. */
+function mayHaveMoved(before: Terms, after: Terms): boolean {
+  if (after.last >= before.last && before.firstDifference(after) === undefined) return false;
+  const [one, other] = [before.runs[1], after.runs[1]];
+  return one === undefined || one.first !== other?.first || before.at(1) !== after.at(1);
+}

@@ -1,0 +1,61 @@
+/** No view of a correct execution is accused, and mistakes show through the same views. */
+import assert from 'node:assert/strict';
+import { createPrng } from '../../../../harness/base/prng.ts';
+import { isLong } from '../../../depth.ts';
+import { executionOf, mistakes, type Execution } from './executions.ts';
+import { lags, numberedStyles, silentStyles, verdictOf, wholeStyles, type View } from './views.ts';
+
+const seedsTo = (last: number): number[] => Array.from({ length: last }, (_, at) => at + 1);
+const styles = { ...wholeStyles, ...numberedStyles };
+
+describe('a correct execution of Raft', () => {
+  const executions = seedsTo(isLong ? 100 : 4).map((seed) => executionOf(seed));
+
+  for (const [name, style] of Object.entries({ ...styles, ...silentStyles }))
+    it(`is not accused, however it is sampled: ${name}`, () => {
+      for (const [seed, whole] of executions.entries()) {
+        const prng = createPrng(`${name}/${seed}`);
+        const execution = prng.chance(0.5) ? whole : whole.slice(prng.int(0, 1) * 100, prng.int(200, 450));
+        const gapMax = prng.pick([1, 3, 10]);
+        const [lagName, lag] = prng.pick(Object.entries(lags));
+        const loose = verdictOf(execution, { style, gapMax, lag, isTorn: prng.chance(0.7) }, prng);
+        assert.equal(loose.failure, null, `seed ${seed}, lag ${lagName}: ${loose.failure?.explanation}`);
+        const atomic = verdictOf(execution, { style, gapMax, isAtomic: true }, prng);
+        assert.equal(atomic.failure, null, `seed ${seed}, atomic: ${atomic.failure?.explanation}`);
+        if (execution !== whole) continue;
+        assert.equal(atomic.invariants.includes('state-machine-safety'), name in styles, `seed ${seed}`);
+        if (name in numberedStyles) assert.ok(loose.invariants.includes('log-matching'), `seed ${seed}`);
+      }
+    });
+
+  it('is accused if a view that lags or tears is declared atomic', () => {
+    const style = numberedStyles['snapshots']!;
+    for (const view of [{ lag: lags['by two steps']! }, { isTorn: true }]) {
+      const verdictAt = (seed: number) =>
+        verdictOf(executionOf(seed), { style, ...view, isAtomic: true }, createPrng(seed));
+      assert.ok(seedsTo(8).some((seed) => verdictAt(seed).failure !== null));
+    }
+  });
+});
+
+describe('a mistake in an execution of Raft', () => {
+  const isCaught = (execution: Execution, view: View): boolean =>
+    verdictOf(execution, view, createPrng('caught')).failure !== null;
+  const { snapshots, 'entries with indexes': indexes } = numberedStyles;
+
+  for (const mistake of mistakes) {
+    const seedShownIn = (view: View): number | undefined =>
+      seedsTo(100).find((seed) => isCaught(executionOf(seed, mistake), view));
+
+    it(`shows however the entries are numbered: ${mistake}`, () => {
+      const execution = executionOf(seedShownIn({ style: snapshots!, isAtomic: true })!, mistake);
+      for (const [name, style] of Object.entries(numberedStyles))
+        assert.ok(isCaught(execution, { style, isAtomic: true }), name);
+    });
+
+    it(`shows in samples that are torn and lag: ${mistake}`, () => {
+      for (const style of [wholeStyles["the paper's"]!, snapshots!, indexes!])
+        assert.ok(seedShownIn({ style, lag: lags['by two steps']!, isTorn: true }));
+    });
+  }
+});
