@@ -43,7 +43,7 @@ export function variantManifest(variant: Variant): Manifest {
     ...style?.manifest,
     options: { ...family.manifest?.options, ...style?.manifest?.options },
   };
-  return hasState ? { ...manifest, state: '/state' } : manifest;
+  return hasState ? { ...manifest, state: { path: '/state', atomic: true } } : manifest;
 }
 
 /** Writes the submission into a folder of `parent` that has its name, and returns that folder. */

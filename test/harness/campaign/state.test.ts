@@ -119,7 +119,9 @@ describe('a program that serves its state', function () {
   });
 
   it('passes with harmless habits, and says what was checked', async () => {
-    const submission = raft('placeholder,votes-for-leader,clears-vote');
+    const submission = raft('placeholder,votes-for-leader,clears-vote', {
+      state: { path: '/state', atomic: true },
+    });
     const { failures, invariants } = await simulate({ ...quick, submission, seeds: isLong ? 6 : 2 });
     assert.deepEqual([failures, invariants?.length], [[], 8]);
   });

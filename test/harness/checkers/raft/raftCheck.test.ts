@@ -1,42 +1,10 @@
 /** Each check has samples that must fail it, and a twin from a correct program that must not. */
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../../harness/base/ids.ts';
 import type { JsonObject } from '../../../../harness/base/json.ts';
 import { invariantNames } from '../../../../harness/checkers/raft/finding.ts';
-import { RaftCheck, type RaftVerdict } from '../../../../harness/checkers/raft/raftCheck.ts';
-import { readRaft } from '../../../../harness/run/state/raftFields.ts';
+import { RaftCheck } from '../../../../harness/checkers/raft/raftCheck.ts';
 import { invariants } from '../../../../nodes/raft/invariants.ts';
-
-/** A node's number and state, or its restart. */
-type Step = readonly [node: number, state: JsonObject | 'restart'];
-
-const as =
-  (role: string) =>
-  (node: number, term: number, more: JsonObject = {}): Step => [node, { role, term, ...more }];
-const [leader, candidate, follower] = [as('leader'), as('candidate'), as('follower')];
-/** Long enough for a node to have stored it. */
-const held = (step: Step): Step[] => Array.from({ length: 12 }, () => step);
-const logOf = (commit: number, ...log: number[]): JsonObject => ({ commit, log });
-/** All nodes get the same log, as after a run's recovery, and then commit one more entry. */
-const healed = (term: number, ...log: number[]): Step[] =>
-  [log, [...log, term]].flatMap((terms) =>
-    [1, 2, 3].map((node) => follower(node, term, logOf(terms.length, ...terms))),
-  );
-
-function verdictOf(
-  steps: readonly Step[],
-  isAtomic = true,
-  check = new RaftCheck(isAtomic ? { isAtomic } : {}),
-): RaftVerdict {
-  const lives = new Map<number, number>();
-  for (const [at, [node, state]] of steps.entries()) {
-    const life = lives.get(node) ?? 0;
-    const times = { askedNs: at * 100e6, timeNs: at * 100e6 };
-    if (state === 'restart') lives.set(node, life + 1);
-    else check.add({ node: nodeId(node), life, isSimulatedRoute: true, ...times, ...readRaft(state) });
-  }
-  return check.verdict();
-}
+import { candidate, follower, healed, held, leader, logOf, verdictOf, type Step } from './steps.ts';
 
 const twoCandidates = [candidate(1, 2, { votedFor: 'a' }), candidate(2, 2, { votedFor: 'b' })];
 const voteThenOther = [follower(3, 2, { votedFor: 'a' }), follower(3, 2, { votedFor: 'b' })];
