@@ -13,6 +13,7 @@ const workerOf = ({ child }: RunningCommand) =>
 
 describe('a cluster under a lease', () => {
   const runs = new HostRuns();
+  const allFaults = ['n1 cut', 'n2 cut', 'n2 paused', 'n3 cut', 'n3 down'];
 
   /** Starts a run that would keep all three faults up for an hour. */
   async function breakAll(from?: string) {
@@ -23,7 +24,7 @@ describe('a cluster under a lease', () => {
       entry('kill', 'n3', 500, hourMs),
     ];
     const command = runs.jepsen(entries, ['--time-limit', '2h'], { from });
-    await runs.faultsBecome('n1 cut', 'n2 cut', 'n2 paused', 'n3 cut', 'n3 down');
+    await runs.faultsBecome(...allFaults);
     return command;
   }
 
@@ -44,19 +45,31 @@ describe('a cluster under a lease', () => {
     await eventually('nothing of Ordeal’s runs on the hosts', () => runs.isClean());
   });
 
-  for (const frozen of ['command', 'worker'])
-    itLong(`heals while the ${frozen} is frozen, and then gives no pass`, async () => {
-      const command = await breakAll();
-      const id = frozen === 'command' ? command.child.pid! : workerOf(command);
-      process.kill(id, 'SIGSTOP');
-      await runs.faultsBecome().finally(() => process.kill(id, 'SIGCONT'));
-      const { reasons, folder } = await resultOf(command, 2);
-      assert.match(
-        reasons.join(),
-        /the lease on the host of n\d was lost.*: (Ordeal was suspended|the shell|Connection)/,
-      );
-      assert.match(readFileSync(join(folder, 'history.jsonl'), 'utf8'), /"lease-lost"/);
-    });
+  /** Until the hosts have healed. */
+  async function freeze(id: number): Promise<void> {
+    process.kill(id, 'SIGSTOP');
+    await runs.faultsBecome().finally(() => process.kill(id, 'SIGCONT'));
+  }
+
+  itLong('heals while the command is frozen, and then gives no pass', async () => {
+    const command = await breakAll();
+    await freeze(command.child.pid!);
+    const { reasons, folder } = await resultOf(command, 2);
+    assert.match(
+      reasons.join(),
+      /the lease on the host of n\d was lost.*: (Ordeal was suspended|the shell|Connection)/,
+    );
+    assert.match(readFileSync(join(folder, 'history.jsonl'), 'utf8'), /"lease-lost"/);
+  });
+
+  itLong('heals while the worker is frozen, and then starts the run again', async () => {
+    const command = await breakAll();
+    await freeze(workerOf(command));
+    await runs.faultsBecome(...allFaults);
+    command.child.kill('SIGINT');
+    const { warnings } = await resultOf(command, 130);
+    assert.match(warnings.join(), /Ordeal was suspended for \d+ s, so the run was started again/);
+  });
 
   itLong('heals when Ordeal is cut off', async () => {
     await breakAll();
