@@ -3,7 +3,7 @@
  * record. Disturbed work is repeated once, and then has no result.
  */
 import { HarnessError } from './exit.ts';
-import { distinct, listOf, message, type Phrase } from './messages/index.ts';
+import { distinct, joined, listOf, message, type Phrase } from './messages/index.ts';
 import type { Ending } from './processFailure.ts';
 
 /** A gap in Ordeal's own clock: its process was stopped or frozen, or the whole machine was. */
@@ -57,6 +57,10 @@ export function workerKilled(code: number | null, name: string | null): WorkerKi
   return signal === undefined ? undefined : { kind: 'worker-killed', signal };
 }
 
+export function killedNodes(disturbances: readonly Disturbance[]): readonly string[] {
+  return [...new Set(disturbances.flatMap((each) => (each.kind === 'node-killed' ? each.node : [])))];
+}
+
 /** Such as "Ordeal was suspended for 20 s". Suspensions are added up. There must be a disturbance. */
 export function describeDisturbances(disturbances: readonly Disturbance[]): Phrase {
   const suspensions = disturbances.filter((each) => each.kind === 'suspended');
@@ -64,7 +68,11 @@ export function describeDisturbances(disturbances: readonly Disturbance[]): Phra
   const phrases = disturbances.map((each) => {
     if (each.kind === 'suspended') return message('disturbance.suspended', { seconds });
     if (each.kind === 'worker-killed') return message('disturbance.worker-killed', { signal: each.signal });
-    return message('disturbance.node-killed', { node: each.node, signal: each.signal });
+    const { node, signal } = each;
+    const nodes = killedNodes(disturbances.filter((other) => 'signal' in other && other.signal === signal));
+    return nodes.length === 1
+      ? message('disturbance.node-killed', { node, signal })
+      : message('disturbance.nodes-killed', { nodes: listOf(nodes, 'and'), signal });
   });
-  return listOf(distinct(phrases), 'and');
+  return joined(distinct(phrases), '; ');
 }

@@ -4,7 +4,7 @@
  * survive such faults and the proof needs only the order of the operations. Anything else may be their effect.
  */
 import type { Checker } from '../checkers/checker.ts';
-import { describeDisturbances, type Disturbance } from '../contract/disturbance.ts';
+import { describeDisturbances, killedNodes, type Disturbance } from '../contract/disturbance.ts';
 import { nsPerMs, type Op } from '../contract/event.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import { isBuiltInKind, type AnomalyKind } from '../contract/messages/anomalyKinds.ts';
@@ -124,7 +124,8 @@ export function withDisturbances(results: Results, disturbances: readonly Distur
     const { problem: _, failover: _f, situations: _s, testEnding: _e, traffic: _t, ...rest } = results;
     const gap = gapOf(disturbances);
     const reasons = [phraseOf(gap, gap.text)];
-    return withCoded({ ...rest, reasons, gaps: [gap], warnings: [], disturbances });
+    const advice = message(gap.nodes ? 'disturbance.after-kill' : 'disturbance.after-pause');
+    return withCoded({ ...rest, reasons, gaps: [gap], warnings: [advice], disturbances });
   }
   const note = message('disturbance.harmless', { what: describeDisturbances(disturbances) });
   const warnings = [note, ...phrasesOf(results, results.warnings)];
@@ -132,9 +133,8 @@ export function withDisturbances(results: Results, disturbances: readonly Distur
 }
 
 function gapOf(disturbances: readonly Disturbance[]): Gap {
-  const what = describeDisturbances(disturbances);
-  const nodes = [...new Set(disturbances.flatMap((each) => (each.kind === 'node-killed' ? each.node : [])))];
-  const text = message(nodes.length > 0 ? 'disturbance.after-kill' : 'disturbance.after-pause', { what });
+  const text = describeDisturbances(disturbances);
+  const nodes = killedNodes(disturbances);
   return withCoded({ code: 'disturbed', owner: 'setup', text, ...(nodes.length > 0 && { nodes }) });
 }
 

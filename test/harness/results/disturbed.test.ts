@@ -61,12 +61,19 @@ describe('the judge of a disturbed run', () => {
         const results = after(disturbance, run);
         const { reasons, gaps = [], warnings, guarantee, problem, disturbances } = results;
         assert.deepEqual([standingOf(results), isVoided(results)], ['undecided', true]);
-        assert.deepEqual([reasons.length, gaps.length, warnings, guarantee.held], [1, 1, [], []]);
+        assert.deepEqual([reasons.length, gaps.length, warnings.length, guarantee.held], [1, 1, 1, []]);
         assert.deepEqual([problem, disturbances], [undefined, [disturbance]]);
         assert.match(reasons[0]!, cause);
         assert.doesNotMatch(localized(results, 'es').reasons[0]!, cause);
       }
     });
+
+  it('adds up suspensions, and names the nodes of one signal together', () => {
+    const disturbances = [suspended(0), killed(21), { ...killed(22), node: 'n3' }, suspended(23, 2000)];
+    assert.deepEqual(judged({ ...runs.correct, disturbances }).reasons, [
+      'Ordeal was suspended for 22 s; n2 and n3 were killed by a SIGKILL that Ordeal did not send',
+    ]);
+  });
 
   it('keeps a stale read and a broken invariant if the system claims to survive such a fault', () => {
     for (const run of [runs.stale, runs.invariant]) {

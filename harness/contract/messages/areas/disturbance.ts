@@ -10,19 +10,24 @@ export const disturbanceMessages = {
     en: ({ node, signal }) => `${node} was killed by a ${signal} that Ordeal did not send`,
     es: ({ node, signal }) => `${node} murió por un ${signal} que Ordeal no envió`,
   }),
+  'disturbance.nodes-killed': entry<Texts<'nodes' | 'signal'>>({
+    en: ({ nodes, signal }) => `${nodes} were killed by a ${signal} that Ordeal did not send`,
+    es: ({ nodes, signal }) => `${nodes} murieron por un ${signal} que Ordeal no envió`,
+  }),
   'disturbance.worker-killed': entry<Texts<'signal'>>({
     en: ({ signal }) => `one of Ordeal's own processes was killed by ${signal}`,
     es: ({ signal }) => `uno de los procesos de Ordeal murió por ${signal}`,
   }),
-  'disturbance.after-pause': entry<Texts<'what'>>({
-    en: ({ what }) => `${what}, which may explain what the run showed. Run it again without interruption`,
-    es: ({ what }) => `${what}, lo que puede explicar lo observado. Repite la ejecución sin interrumpirla`,
+  'disturbance.after-pause': entry({
+    en: () => 'a suspension uses up time limits, so this run cannot be judged. Run it again without one',
+    es: () =>
+      'una suspensión agota los plazos, así que esta ejecución no puede juzgarse. Repítela sin suspenderla',
   }),
-  'disturbance.after-kill': entry<Texts<'what'>>({
-    en: ({ what }) =>
-      `${what}. Check that the machine has enough memory, and that the program does not send the signal itself`,
-    es: ({ what }) =>
-      `${what}. Comprueba que la máquina tiene memoria suficiente y que el programa no envía él mismo la señal`,
+  'disturbance.after-kill': entry({
+    en: () =>
+      'check that the machine has enough memory, and that the program does not send the signal itself',
+    es: () =>
+      'comprueba que la máquina tiene memoria suficiente y que el programa no envía él mismo la señal',
   }),
   'disturbance.harmless': entry<Texts<'what'>>({
     en: ({ what }) => `${what}, which cannot explain this verdict`,
