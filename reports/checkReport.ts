@@ -2,6 +2,7 @@
 import { guarantees } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
+import type { RunConfig } from '../harness/contract/config.ts';
 import type { FailoverReport } from '../harness/contract/failover.ts';
 import type { ByLanguage, Language } from '../harness/contract/language.ts';
 import { localized, message, phraseOf, withCoded } from '../harness/contract/messages/index.ts';
@@ -12,7 +13,8 @@ import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.
 import { linearizationsOf } from '../harness/verdict/linearizations.ts';
 import { viewOfColumns } from './data/columns.ts';
 import { describerOf } from './data/describe.ts';
-import { type HistoryResults, type HistoryView } from './data/view.ts';
+import { allTurnsOf } from './data/turns.ts';
+import { nemesisEventsOf, type HistoryResults, type HistoryView } from './data/view.ts';
 import { renderPage } from './report.tsx';
 
 const texts: ByLanguage<Readonly<Record<'history' | 'spec', string>>> = {
@@ -31,6 +33,8 @@ export interface CheckReportInput {
   readonly hasUnknownUnit?: boolean | undefined;
   /** The model, if Ordeal ran it. The history then records the faults, so a cause can be inferred. */
   readonly model?: string | undefined;
+  /** That of the run, if the history is in its folder. */
+  readonly config?: RunConfig | undefined;
   /** What the run recorded besides its history, on the same clock. */
   readonly records?: Pick<HistoryView, 'messages' | 'states'>;
   /** Why the run's program could not be tested. */
@@ -63,6 +67,7 @@ export function renderCheckReport(input: CheckReportInput): string {
     ...viewOfColumns(outcome.history, timeOf, describerOf(spec), language),
     isTimed,
     language,
+    spec,
     meanings: Object.fromEntries(
       checkers.map((checker) => [checker.name, phraseOf(checker, checker.meaning)]),
     ),
@@ -73,11 +78,12 @@ export function renderCheckReport(input: CheckReportInput): string {
       budget,
     ),
   };
+  const turns = input.config && allTurnsOf(nemesisEventsOf(view.history), input.config, language);
   const facts = [
     { name: texts[language].history, value: title },
     { name: texts[language].spec, value: spec.name },
   ];
-  return renderPage(view, { title, facts });
+  return renderPage({ ...view, ...(turns && { turns }) }, { title, facts });
 }
 
 function resultsOf({

@@ -1,12 +1,13 @@
 /**
  * Renders a history and its verdicts as one self-contained HTML page. Rendering is pure: the same input gives the
- * same bytes. Panels are in panels/, plots in plots/, and data/ derives the values that they show.
+ * same bytes. Panels are in panels/, plots in plots/, the first picture in behaviour/, and data/ derives the values that they show.
  */
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { ByLanguage } from '../harness/contract/language.ts';
 import { stallKind } from '../harness/contract/results.ts';
 import { describeTarget } from '../harness/contract/target.ts';
+import { behaviourStyle } from './behaviour/style.ts';
 import { anomaliesOf } from './data/anomalies.ts';
 import { faultPlotsOf, type FaultPlot } from './data/faultPlots.ts';
 import { visible } from './data/text.ts';
@@ -17,7 +18,7 @@ import { explorerStyle } from './explorer/style.ts';
 import { runScript } from '../harness/build/reportScripts.ts';
 import { documentOf } from './page/document.ts';
 import { PageLanguage } from './page/language.ts';
-import { Navigation } from './page/navigation.tsx';
+import { Navigation, type Sections } from './page/navigation.tsx';
 import { style } from './page/style.ts';
 import { slowestStory, violationStory } from './messages/panel.tsx';
 import { storyStyle } from './messages/style.ts';
@@ -89,29 +90,22 @@ export function renderPage(
   // Metrics are meaningless if the program could not be tested.
   const isChecked = results.problem === undefined;
   const isRun = runPanels !== undefined;
-  const hasTimeline = view.isTimed && !isShortRun(view);
   const isViolated = anomalies.length > 0 || results.internalFailure !== undefined;
   const leading = explanation && anomalies[0];
+  const violationNs = leading?.timeNs ?? results.internalFailure?.timeNs;
   const story = isViolated ? violationStory(view, anomalies[0], faults) : null;
   const slowest = isChecked && !isViolated ? slowestStory(view, faults) : null;
-  const sections = {
-    violations: anomalies.length > 0,
-    story: story !== null,
-    nodes: statesOf(view).length > 0,
-    history: isChecked,
-    overview: isChecked && hasTimeline,
-    checks: isChecked,
-    faults: isChecked && isRun,
-    logs: hasLogs,
-    environment: isRun,
-    guide: isChecked,
-  };
+  const sections = sectionsOf(
+    view,
+    { violations: anomalies.length > 0, story: story !== null, logs: hasLogs },
+    isRun,
+  );
   const body = renderToString(
     <PageLanguage.Provider value={language}>
       <Patterns faults={[...faults.values()]} />
       <Navigation valid={results.valid} headline={headline({ view, explanation })} sections={sections} />
       <main>
-        <VerdictHeader view={view} explanation={explanation} facts={facts} isRun={isRun} title={title}>
+        <VerdictHeader {...{ view, explanation, facts, isRun, title, violationNs }}>
           {leading && <Counterexample view={view} found={leading} faults={faults} />}
         </VerdictHeader>
         <Rounds view={view} />
@@ -120,7 +114,7 @@ export function renderPage(
         {sections.overview && (
           <Overview view={view} anomalies={anomalies} faults={faults} isOpen={!isViolated} />
         )}
-        {sections.nodes && <Nodes view={view} faults={faults} />}
+        {sections.nodes && <Nodes view={view} />}
         {isChecked && (
           <>
             <Explorer view={view} hasCycle={anomalies.some(({ anomaly }) => anomaly.dependencies?.length)} />
@@ -137,8 +131,33 @@ export function renderPage(
     title: visible(`${headline({ view, explanation })} · ${title}`),
     body,
     language,
-    style: style + explorerStyle + nodeStateStyle + nodesStyle + (story || slowest ? storyStyle : ''),
+    style:
+      style +
+      behaviourStyle +
+      explorerStyle +
+      nodeStateStyle +
+      nodesStyle +
+      (story || slowest ? storyStyle : ''),
     ownScript: runScript(),
     ...(isChecked && { packed: pack({ view, anomalies, faults }) }),
   });
+}
+
+/** Whether the page has each section. */
+function sectionsOf(
+  view: HistoryView,
+  known: Pick<Sections, 'violations' | 'story' | 'logs'>,
+  isRun: boolean,
+): Sections {
+  const isChecked = view.results.problem === undefined;
+  return {
+    ...known,
+    nodes: statesOf(view).length > 0,
+    history: isChecked,
+    overview: isChecked && view.isTimed && !isShortRun(view),
+    checks: isChecked,
+    faults: isChecked && isRun,
+    environment: isRun,
+    guide: isChecked,
+  };
 }

@@ -37,6 +37,7 @@ export function reportWriter(
       hasUnknownUnit: recording.hasUnknownUnit,
       model: recording.source.run?.model,
       ...(recording.source.config && recordsIn(dirname(recording.source.file))),
+      config: recording.source.config,
       problem: row.problem,
       failover: row.failover,
       // A violation in the history stays the subject of the report.

@@ -158,6 +158,8 @@ export function foundAnotherValue({ type, f, key = '', value, error, refusal }: 
  */
 export function wasRefused(completion: Op): boolean {
   const { type, f, error, refusal } = completion;
-  if (refusal !== undefined || foundAnotherValue(completion)) return true;
-  return type === 'fail' && (error === returnedFalse(f) || (f === 'acquire' && hasStatus(error, 409)));
+  if (type !== 'fail' || refusal !== undefined) return refusal !== undefined;
+  return (
+    foundAnotherValue(completion) || error === returnedFalse(f) || (f === 'acquire' && hasStatus(error, 409))
+  );
 }

@@ -61,6 +61,8 @@ export interface Untested extends Coded {
 export interface RunMetrics extends Coded {
   /** Time until all nodes were observed to agree, from the moment that `convergedSince` names. */
   readonly convergedMs: number | null;
+  /** When they agreed, since the start of the run. Absent in older results. */
+  readonly convergedAtMs?: number;
   /** Whichever came later. Absent in older results, which count from the end of the workload. */
   readonly convergedSince?: 'last-fault' | 'last-write';
   /** Acknowledged writes that are known to be lost. */

@@ -13,6 +13,7 @@ import { History } from '../history/columns/history.ts';
 import { partitioned } from '../history/partitioned.ts';
 import { meaningsOf } from '../results/checkRun.ts';
 import { changedOptions } from '../results/repro.ts';
+import { withoutUntestedWarnings } from '../results/untested.ts';
 import { writeRecorded } from '../store/recorded.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import { commandIn } from '../text/commandIn.ts';
@@ -57,7 +58,7 @@ export async function writeResults(
     renderReport({
       config,
       language,
-      results: withCommandsIn(trace ? results : asClientsSawIt(results), language),
+      results: withCommandsIn(withoutUntestedWarnings(trace ? results : asClientsSawIt(results)), language),
       brokenInvariant: brokenInvariantOf(results),
       history: outcome.history,
       environment: environment(),

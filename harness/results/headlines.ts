@@ -60,7 +60,7 @@ export function metricsOf(inputs: MetricInputs): RunMetrics {
 function convergenceOf(
   history: History,
   spec: SequentialSpec,
-): Pick<RunMetrics, 'convergedMs' | 'convergedSince'> | undefined {
+): Pick<RunMetrics, 'convergedMs' | 'convergedAtMs' | 'convergedSince'> | undefined {
   const agreedNs = settledAtNs(history, spec);
   if (agreedNs === null) return undefined;
   const { operations, events } = history;
@@ -75,6 +75,7 @@ function convergenceOf(
   const healedNs = faults.reduce((latest, { toNs }) => Math.max(latest, toNs), 0);
   return {
     convergedMs: Math.max(0, Math.round((agreedNs - Math.max(writtenNs, healedNs)) / nsPerMs)),
+    convergedAtMs: Math.round(agreedNs / nsPerMs),
     convergedSince: healedNs > writtenNs ? 'last-fault' : 'last-write',
   };
 }

@@ -5,10 +5,8 @@ import { outcomes } from '../explorer/packed.ts';
 import { boundsOf, byId, clamp, html } from './dom.ts';
 import { language, say } from './words.ts';
 
-/** The geometry used by plots/latencyScatter.tsx, in plot units. */
-type Plot = Readonly<
-  Record<'left' | 'top' | 'width' | 'height' | 'page' | 'endNs' | 'lowNs' | 'highNs', number>
->;
+/** From plots/latencyScatter.tsx. `units` is the width of the plots' nested SVGs, and `height` is in pixels. */
+type Plot = Readonly<Record<'units' | 'height' | 'endNs' | 'lowNs' | 'highNs', number>>;
 
 const dot = 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0';
 const shapes = {
@@ -19,13 +17,15 @@ const shapes = {
   open: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
 };
 const stampSize = 12;
-/** Maximum distance between the pointer and a mark for a hit, in plot units. */
+/** Maximum distance between the pointer and a mark for a hit, in pixels. */
 const hitRadius = 9;
 
 export class Scatter {
   readonly plot: Plot;
   fromNs = 0;
   spanNs = 1;
+  /** In pixels, as last measured. */
+  width = 1;
   private readonly model: Model;
   private readonly frame = byId('scatter');
   private readonly canvas = html('canvas', { 'aria-hidden': 'true' }) as HTMLCanvasElement;
@@ -37,32 +37,26 @@ export class Scatter {
     this.frame.append(this.canvas, this.tip);
   }
 
-  /** Pixels per plot unit. */
-  get scale(): number {
-    return this.frame.clientWidth / this.plot.page;
-  }
-
   xOf(timeNs: number): number {
-    return ((timeNs - this.fromNs) / this.spanNs) * this.plot.width;
+    return ((timeNs - this.fromNs) / this.spanNs) * this.width;
   }
 
   timeAt(x: number): number {
-    return this.fromNs + (x / this.plot.width) * this.spanNs;
+    return this.fromNs + (x / this.width) * this.spanNs;
   }
 
   pointOf({ clientX, clientY }: MouseEvent): { x: number; y: number } {
     const { left, top } = boundsOf(this.canvas);
-    return { x: clamp((clientX - left) / this.scale, 0, this.plot.width), y: (clientY - top) / this.scale };
+    return { x: clamp(clientX - left, 0, this.width), y: clientY - top };
   }
 
   draw(): void {
-    const { plot, canvas, scale } = this;
-    for (const side of ['left', 'top', 'width', 'height'] as const)
-      canvas.style[side] = `${plot[side] * scale}px`;
-    const pixels = scale * devicePixelRatio;
-    [canvas.width, canvas.height] = [plot.width * pixels, plot.height * pixels];
+    const { plot, canvas, width } = this;
+    canvas.style.height = `${plot.height}px`;
+    const pixels = devicePixelRatio;
+    [canvas.width, canvas.height] = [width * pixels, plot.height * pixels];
     const context = canvas.getContext('2d');
-    const rows = this.rowsBetween(0, plot.width);
+    const rows = this.rowsBetween(0, width);
     // Rare outcomes are drawn last, on top. To save time, each outcome gets at most one mark per pixel.
     for (const outcome of outcomes) {
       const stamp = stampOf(outcome);
@@ -94,7 +88,7 @@ export class Scatter {
   }
 
   showTip(row: Row | undefined): void {
-    const { tip, plot, scale } = this;
+    const { tip, width } = this;
     tip.hidden = row === undefined;
     if (row === undefined) return;
     const { x, y, startNs, latencyNs } = this.markOf(row);
@@ -107,9 +101,9 @@ export class Scatter {
         `${atSeconds(startNs, language)} · ${row.outcome === 'open' ? say('noResponse') : duration(latencyNs, language)}`,
       ),
     );
-    tip.style.left = `${(plot.left + x) * scale}px`;
-    tip.style.top = `${(plot.top + y) * scale}px`;
-    tip.style.translate = x > plot.width / 2 ? 'calc(-100% - 12px) 8px' : '12px 8px';
+    tip.style.left = `${x}px`;
+    tip.style.top = `${y}px`;
+    tip.style.translate = x > width / 2 ? 'calc(-100% - 12px) 8px' : '12px 8px';
   }
 
   private markOf({ id, end }: Row): { x: number; y: number; startNs: number; latencyNs: number } {

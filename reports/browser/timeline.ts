@@ -1,11 +1,13 @@
 /** Zooms the plots of the Timeline section together, by dragging or with the keyboard. */
 import type { Model } from '../explorer/model.ts';
+import { bandLabelFits } from '../plots/bandLabel.ts';
 import { allOf, byId, clamp, html, secondTicks, svg } from './dom.ts';
 import { Scatter } from './scatter.ts';
 
-/** Minimum drag distance, in plot units. Anything shorter is a click. */
+/** Minimum drag distance, in pixels. Anything shorter is a click. */
 const dragMin = 4;
-const characterWidth = 6.6;
+/** The least distance between the ticks of the time axis. */
+const tickPitch = 50;
 
 /** `open` follows a link into the explorer. */
 export function startTimeline(model: Model, open: (link: string) => void): void {
@@ -16,6 +18,7 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
   const show = (fromNs: number, toNs: number): void => {
     scatter.spanNs = clamp(toNs - fromNs, Math.max(1e6, plot.endNs / 1e5), plot.endNs);
     scatter.fromNs = clamp(fromNs, 0, plot.endNs - scatter.spanNs);
+    scatter.width = stack.clientWidth || scatter.width;
     stretchPlots(scatter);
     scatter.draw();
   };
@@ -33,8 +36,8 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
     if (origin === undefined) return;
     const { x } = scatter.pointOf(event);
     brush.hidden = Math.abs(x - origin) < dragMin;
-    brush.style.left = `${(plot.left + Math.min(x, origin)) * scatter.scale}px`;
-    brush.style.width = `${Math.abs(x - origin) * scatter.scale}px`;
+    brush.style.left = `${Math.min(x, origin)}px`;
+    brush.style.width = `${Math.abs(x - origin)}px`;
   };
   stack.onpointerup = stack.onpointercancel = (event) => {
     const [from, to] = [origin, scatter.pointOf(event).x];
@@ -58,37 +61,35 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
 
   byId('zoom-note').hidden = false;
   showAll();
-  let width = stack.clientWidth;
   new ResizeObserver(() => {
-    if (stack.clientWidth !== width) scatter.draw();
-    width = stack.clientWidth;
+    const { fromNs, spanNs, width } = scatter;
+    // A folded panel has no width.
+    if (stack.clientWidth > 0 && stack.clientWidth !== width) show(fromNs, fromNs + spanNs);
   }).observe(stack);
   matchMedia('(prefers-color-scheme: dark)').onchange = () => scatter.draw();
 }
 
 /** Stretches the data by changing its viewBox. Text is repositioned instead, so that it is not distorted. */
 function stretchPlots(scatter: Scatter): void {
-  const { plot, fromNs, spanNs } = scatter;
+  const { plot, fromNs, spanNs, width } = scatter;
   const all = (selector: string): SVGSVGElement[] => allOf(`#stack ${selector}`);
   const xOf = (microseconds = ''): number => scatter.xOf(Number(microseconds) * 1e3);
   for (const { viewBox } of all('.zoomed')) {
-    viewBox.baseVal.x = (fromNs / plot.endNs) * plot.width;
-    viewBox.baseVal.width = (spanNs / plot.endNs) * plot.width;
+    viewBox.baseVal.x = (fromNs / plot.endNs) * plot.units;
+    viewBox.baseVal.width = (spanNs / plot.endNs) * plot.units;
   }
   for (const label of all('.band-label')) {
-    // A label may be `room` times as wide as its band.
-    const { from, to, full = '', short = '', room = 1 } = label.dataset;
-    const [left, right] = [Math.max(0, xOf(from)), Math.min(plot.width, xOf(to))];
+    const { from, to, full = '', short = '' } = label.dataset;
+    const [left, right] = [Math.max(0, xOf(from)), Math.min(width, xOf(to))];
     label.setAttribute('x', String((left + right) / 2));
-    label.textContent =
-      [full, short].find(({ length }) => length * characterWidth + 10 <= (right - left) * Number(room)) ?? '';
+    label.textContent = [full, short].find((text) => bandLabelFits(text, right - left)) ?? '';
   }
-  for (const mark of all(':is(.heal-label, .violation-mark)')) {
+  for (const mark of all('.violation-mark')) {
     const x = xOf(mark.dataset['at']);
-    mark.setAttribute('transform', `translate(${x} 17)`);
-    mark.classList.toggle('hidden', x < -1 || x > plot.width + 1);
+    mark.setAttribute('x', String(x));
+    mark.classList.toggle('hidden', x < -1 || x > width + 1);
   }
-  const ticks = secondTicks(fromNs, fromNs + spanNs, 12).map(({ ns, text }) =>
+  const ticks = secondTicks(fromNs, fromNs + spanNs, Math.min(12, width / tickPitch)).map(({ ns, text }) =>
     svg(
       'g',
       { transform: `translate(${scatter.xOf(ns)} 0)` },

@@ -29,8 +29,8 @@ export function pluralEs(value: number, one: string, several: string = `${one}s`
 }
 
 /** A point in time since the start of the run: `12.345 s`. */
-export function atSeconds(timeNs: number, language: Language = 'en'): string {
-  return `${decimal((timeNs / 1e9).toFixed(3), language)} s`;
+export function atSeconds(timeNs: number, language: Language = 'en', decimals: number = 3): string {
+  return `${decimal((timeNs / 1e9).toFixed(decimals), language)} s`;
 }
 
 /** A duration in the unit that keeps two or three digits: `840 µs`, `3.2 ms`, `1.25 s`, `2 min 5 s`. */

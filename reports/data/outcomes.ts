@@ -24,21 +24,21 @@ export function shownOutcomeOf({
 type ByOutcome = ByLanguage<Readonly<Record<ShownOutcome, string>>>;
 
 export const outcomeNames: ByOutcome = {
-  en: { ok: 'ok', mismatch: 'mismatch', fail: 'fail', info: 'info', open: 'open' },
-  es: { ok: 'ok', mismatch: 'no coincide', fail: 'fallida', info: 'incierta', open: 'pendiente' },
+  en: { ok: 'ok', mismatch: 'refused', fail: 'fail', info: 'info', open: 'open' },
+  es: { ok: 'ok', mismatch: 'rechazada', fail: 'fallida', info: 'incierta', open: 'pendiente' },
 };
 
 export const outcomeMeanings: ByOutcome = {
   en: {
     ok: 'took effect',
-    mismatch: 'found another value, and so changed nothing',
+    mismatch: 'its condition was false, so it changed nothing',
     fail: 'did not take effect',
     info: 'outcome unknown: may take effect later, or never',
     open: 'still pending at the end of the history',
   },
   es: {
     ok: 'tuvo efecto',
-    mismatch: 'encontró otro valor, así que no cambió nada',
+    mismatch: 'su condición era falsa, así que no cambió nada',
     fail: 'no tuvo efecto',
     info: 'resultado desconocido: puede tener efecto más tarde, o nunca',
     open: 'sigue pendiente al final del historial',

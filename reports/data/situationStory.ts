@@ -5,7 +5,7 @@
  */
 import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
 import { nsPerMs, type Op } from '../../harness/contract/event.ts';
-import { decodeFaultEvent } from '../../harness/contract/faultEvent.ts';
+import { decodeFaultEvent, faultEventsIn } from '../../harness/contract/faultEvent.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { situationEvents, type TurnOutcome } from '../../harness/contract/situation.ts';
 import { coveredNs, faultIntervals } from '../../harness/faults/intervals.ts';
@@ -38,11 +38,12 @@ const gapMinMs = 500;
 /** A shorter pause would be shown as 0.0 s. */
 const pauseMinMs = 50;
 
-/** Undefined if the history does not record how the turn ended. */
+/** Undefined if the event that ends the turn is malformed. */
 export function situationStory(span: SituationSpan, context: StoryContext): string | undefined {
   const { language } = context;
   const last = span.events.at(-1);
-  const outcome = last?.f === situationEvents.ended ? outcomeIn(last) : undefined;
+  if (last?.f !== situationEvents.ended) return storyOfFaults(span, context);
+  const outcome = outcomeIn(last);
   if (outcome === undefined) return undefined;
   const words = storyWords[language];
   const told = startedIn(span, outcome.entries);
@@ -53,6 +54,19 @@ export function situationStory(span: SituationSpan, context: StoryContext): stri
   const title = situationTitle(span.name, language);
   const heading = outcome.arose ? title : `${title} (${whyNotArisen(outcome, words)})`;
   return `${heading}: ${visible(clauses.join(words.and), 300)}`;
+}
+
+/** A simulated history records neither the reaction, nor which faults only prepare a turn. Those are mostly faults of links. */
+function storyOfFaults(span: SituationSpan, context: StoryContext): string {
+  const { language } = context;
+  const entries = faultEventsIn(span.events).flatMap((event) =>
+    event.kind === 'start' ? (event.entry ?? []) : [],
+  );
+  const started = startedIn(span, entries);
+  const ofNodes = started.filter((one) => nodeFaultOf(one) !== undefined);
+  const told = ofNodes.length > 0 ? ofNodes : started;
+  const done = told.length === 0 ? storyWords[language].noFault : whatWasDone(told, context);
+  return `${situationTitle(span.name, language)}: ${visible(done, 300)}`;
 }
 
 function whyNotArisen({ ending }: TurnOutcome, words: StoryWords): string {
@@ -211,7 +225,7 @@ function takeoverClause(
   if (cause === undefined) return words.tookOver(node);
   const time = seconds(atMs - cause.atMs, language);
   const pausedMs = pausedMsOf(node, span, cause.atMs, atMs);
-  const pause = pausedMs < pauseMinMs ? '' : words.including(seconds(pausedMs, language));
+  const pause = pausedMs < pauseMinMs ? '' : words.including(node, seconds(pausedMs, language));
   // Without a moment of its own, the time is read as counting from the last fault that the line tells.
   if (groupsOf(told).at(-1)!.includes(cause)) return words.tookOverAfter(node, time) + pause;
   const fault = nodeFaultOf(cause);

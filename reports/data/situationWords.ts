@@ -34,7 +34,7 @@ const english = {
   tookOverAfter: (node: string, time: string): string => `${node} took over after ${time}`,
   tookOverSince: (node: string, time: string, event: string): string =>
     `${node} took over ${time} after ${event}`,
-  including: (time: string): string => ` (Ordeal kept it paused for ${time} of that)`,
+  including: (node: string, time: string): string => ` (${node} was paused for ${time} of that)`,
   severalTookOver: (nodes: string): string => `${nodes} took over`,
   caughtUp: 'caught up on its return',
   writesStopped: (time: string): string => `no write succeeded for ${time}`,
@@ -73,7 +73,7 @@ export const storyWords: ByLanguage<StoryWords> = {
     tookOver: (node) => `${node} tomó el relevo`,
     tookOverAfter: (node, time) => `${node} tomó el relevo tras ${time}`,
     tookOverSince: (node, time, event) => `${node} tomó el relevo ${time} después de que ${event}`,
-    including: (time) => ` (de ese tiempo, Ordeal lo mantuvo en pausa ${time})`,
+    including: (node, time) => ` (${node} pasó ${time} de ese tiempo en pausa)`,
     severalTookOver: (nodes) => `${nodes} tomaron el relevo`,
     caughtUp: 'se puso al día al volver',
     writesStopped: (time) => `no hubo escrituras con éxito durante ${time}`,

@@ -74,8 +74,12 @@ export function situationTitle(name: unknown, language: Language): string | unde
   return known && situationWords[language][known];
 }
 
-/** One fact for each outcome that some situation had. */
-export function situationFacts({ situations = {} }: Judged, language: Language): readonly SituationFact[] {
+/** One fact for each of these outcomes that some situation had. */
+export function situationFacts(
+  { situations = {} }: Judged,
+  language: Language,
+  wanted: readonly Outcome[] = outcomes,
+): readonly SituationFact[] {
   const words = situationWords[language];
   const titles: Record<Outcome, string[]> = { arose: [], missed: [], cutShort: [], untried: [] };
   for (const name of situationNames) {
@@ -83,7 +87,7 @@ export function situationFacts({ situations = {} }: Judged, language: Language):
     if (report === undefined) continue;
     titles[outcomeOf(report)].push(report.arose > 1 ? `${words[name]} ${report.arose}×` : words[name]);
   }
-  return outcomes
+  return wanted
     .map((outcome) => ({ name: words[outcome], value: titles[outcome].join(', ') }))
     .filter(({ value }) => value !== '');
 }

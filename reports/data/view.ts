@@ -24,7 +24,7 @@ import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { FindMessages } from '../messages/transit.ts';
 import { rolesOf, withOwnNames, withRoleNames, type OwnNames } from '../story/names.ts';
 import { bandsOf, type Band } from './bands.ts';
-import { turnsOf, type Turn } from './turns.ts';
+import { allTurnsOf, type Turn } from './turns.ts';
 import { describerOf, outcomeOf, type DescribedOperation, type OperationEnding } from './describe.ts';
 
 /** Machine and version details, keyed by label, in display order. */
@@ -46,6 +46,8 @@ interface HistoryInput {
   readonly results: HistoryResults;
   /** Default: English. */
   readonly language?: Language | undefined;
+  /** A user's spec may describe operations in its own way. */
+  readonly spec?: SequentialSpec | undefined;
   readonly linearizations?: readonly Linearization[];
   /** An invariant that the nodes broke, if `results` leave it out to show what clients saw. */
   readonly brokenInvariant?: InternalFailure | undefined;
@@ -76,8 +78,6 @@ export interface ReportInput extends HistoryInput {
   readonly mistake?: Phrase | undefined;
   /** What the nodes left in the run folder. */
   readonly nodeFiles?: readonly NodeFiles[];
-  /** A user's spec may describe operations in its own way. */
-  readonly spec?: SequentialSpec | undefined;
 }
 
 /** The names of the logs in a node's folder that are not empty. */
@@ -141,7 +141,7 @@ export function viewOf(input: ReportInput): ReportView {
     roles,
     results: withRoleNames(results, config),
     bands: data.bands.map((band) => ({ ...band, label: withOwnNames(band.label, roles) })),
-    turns: turnsOf(history, config, language),
+    turns: allTurnsOf(history, config, language),
     isTimed: true,
   };
 }

@@ -5,7 +5,7 @@ import { outcomeNames } from '../data/outcomes.ts';
 const english = {
   ...outcomeNames.en,
   okMeans: '',
-  mismatchMeans: ' (found another value, and so changed nothing)',
+  mismatchMeans: ' (its condition was false, so it changed nothing)',
   failMeans: ' (did not take effect)',
   infoMeans: ' (may take effect at any later time, or never)',
   openMeans: ' (still pending at the end of the history)',
@@ -61,7 +61,7 @@ export const scriptWords: ByLanguage<typeof english> = {
   es: {
     ...outcomeNames.es,
     okMeans: '',
-    mismatchMeans: ' (encontró otro valor, así que no cambió nada)',
+    mismatchMeans: ' (su condición era falsa, así que no cambió nada)',
     failMeans: ' (no tuvo efecto)',
     infoMeans: ' (puede tener efecto en cualquier momento posterior, o nunca)',
     openMeans: ' (sigue pendiente al final del historial)',

@@ -10,7 +10,7 @@ import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds } from '../data/format.ts';
 import { truncated } from '../data/text.ts';
 import { useLanguage } from '../page/language.ts';
-import { round } from '../plots/frame.tsx';
+import { round } from '../plots/round.ts';
 import { RaftView } from '../state/nodeState.tsx';
 import { clients, type AtStep, type Step, type Story } from './story.ts';
 import { stepWords } from './words.ts';

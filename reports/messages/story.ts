@@ -16,7 +16,7 @@ import { eventClause } from '../data/rounds.ts';
 import { processWord, truncated, visibleJson } from '../data/text.ts';
 import { nemesisEventsOf, type HistoryView, type TimedOperation } from '../data/view.ts';
 import { oneLine } from '../state/fields.tsx';
-import { outageAt } from '../state/roles.ts';
+import { outageAt } from '../behaviour/roles.ts';
 import { isRead, observationOf } from '../story/observations.ts';
 import { attemptsOf, type Attempt } from './attempts.ts';
 import type { Delivery } from './causalPast.ts';
@@ -171,7 +171,7 @@ function clientSteps(
   const { error } = operation.completion ?? {};
   // An operation without a result may have timed out, or got a response that does not tell. Only its error says which.
   if (outcome !== 'ok') {
-    const label = `${asked}: ${words.endings[isMismatch(operation) ? 'mismatch' : outcome]}`;
+    const label = `${asked}: ${words.endings[isMismatch(operation) && operation.invocation.f === 'cas' ? 'mismatch' : outcome]}`;
     const aside = joined(process, error !== undefined && truncated(errorText(error, language), 120));
     return [...requests, { kind: 'event', timeNs: endNs, label, aside, content, emphasis, asked: node }];
   }

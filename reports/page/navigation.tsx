@@ -19,6 +19,8 @@ const english = {
 };
 
 type Section = keyof typeof english;
+/** Whether the page has each section, keyed by id. */
+export type Sections = Readonly<Record<Section, boolean>>;
 
 const texts: ByLanguage<Readonly<Record<Section | 'label', string>>> = {
   en: { ...english, label: 'Panels' },
@@ -44,8 +46,7 @@ export function Navigation({
 }: {
   readonly valid: Validity;
   readonly headline: string;
-  /** Whether the page has each section, keyed by id. */
-  readonly sections: Readonly<Record<Section, boolean>>;
+  readonly sections: Sections;
 }): JSX.Element {
   const words = useWords(texts);
   const ids = (Object.keys(english) as Section[]).filter((id) => sections[id]);

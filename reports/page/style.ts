@@ -62,14 +62,10 @@ header.undecided{border-top-color:var(--undecided)}
 .icon.invalid .icon-ground{fill:var(--bad)}
 .icon.undecided .icon-ground{fill:var(--undecided)}
 .icon-line{fill:none;stroke:var(--on-verdict);stroke-width:3.4;stroke-linecap:round;stroke-linejoin:round}
-.facts{display:flex;flex-wrap:wrap;gap:8px 30px;margin:18px 0 14px}
+.facts{display:flex;flex-wrap:wrap;gap:4px 28px;margin:4px 0 0;line-height:1.35}
 .facts dt,.guarantees dt{color:var(--muted);font-size:.8rem}
-.facts dd{margin:0;font-weight:600;overflow-wrap:anywhere}
+.facts dd{margin:0;overflow-wrap:anywhere}
 .facts small{font-weight:400;color:var(--muted)}
-.outcomes>svg{display:block;width:100%;height:12px;border-radius:3px}
-.outcomes ul{list-style:none;display:flex;flex-wrap:wrap;gap:2px 22px;margin:6px 0 0;padding:0;font-size:.92rem}
-.outcomes li svg{vertical-align:-2px;margin-right:5px}
-.outcomes small{color:var(--muted)}
 .repro{display:flex;flex-wrap:wrap;gap:8px 12px;align-items:center;margin-top:14px;padding:9px 12px;background:var(--ground);border:1px solid var(--line);border-radius:7px}
 .repro p{flex:1 0 100%;margin:0;font-size:.9rem}
 .repro span{color:var(--muted);font-size:.85rem}
@@ -119,27 +115,31 @@ details{margin-top:.7rem}
 summary{cursor:pointer;color:var(--link)}
 .swatch{vertical-align:-2px}
 
-.stack{position:relative;min-width:900px;user-select:none}
-.plot,.lanes{display:block;font-size:12.5px;font-variant-numeric:tabular-nums}
+.key{display:flex;flex-wrap:wrap;gap:0 14px;color:var(--muted);font-size:.8rem}
+.key svg{vertical-align:-2px;margin-right:5px}
+.stack{position:relative;margin:0 8px 0 100px;user-select:none}
+.stack .key{margin:10px 0 3px}
+.stack .key b{color:var(--ink);font-size:.85rem}
+.stacked{width:100%}
+.stacked,.stacked svg:not(.zoomed){overflow:visible}
+#violation-marks{margin-top:6px}
+.zoomed .mark{vector-effect:non-scaling-stroke}
+.plot,.stacked,.lanes{display:block;font-size:12.5px;font-variant-numeric:tabular-nums}
 .plot{width:100%;height:auto}
-.stack .plot{cursor:crosshair}
+.stacked{cursor:crosshair}
 .lanes{margin:6px 0;height:auto;min-width:100%}
-.plot text,.lanes text{fill:var(--ink)}
+.plot text,.stacked text,.lanes text{fill:var(--ink)}
 .plot-title{font-weight:650}
-.plot .tick,.lanes .tick{fill:var(--muted)}
-.plot-ground{fill:var(--panel)}
+.plot .tick,.stacked .tick,.lanes .tick{fill:var(--muted)}
 .plot-edge{fill:none;stroke:var(--line)}
 .grid{stroke:var(--grid)}
 .tick-mark{stroke:var(--muted)}
 .band-label{font-size:11.5px;paint-order:stroke;stroke:var(--panel);stroke-width:9px;stroke-linejoin:round;pointer-events:none}
-.stories th{font-weight:400;color:var(--muted);white-space:nowrap;text-align:right;font-variant-numeric:tabular-nums;width:1%}
-.situation-bar{fill:var(--muted)}
-.situation-name{stroke-width:3px}
 .hidden{display:none}
 .violation-line{stroke:var(--bad);stroke-width:1.5;stroke-dasharray:5 3;fill:none;vector-effect:non-scaling-stroke}
 .heal-line{stroke:var(--muted);stroke-width:1;stroke-dasharray:2 3;fill:none;vector-effect:non-scaling-stroke}
 .violation-mark path{fill:var(--bad)}
-.plot .violation-mark text{fill:var(--on-verdict);font-weight:700;font-size:12px}
+.stacked .violation-mark text{fill:var(--on-verdict);font-weight:700;font-size:12px}
 .mark{fill:none}
 .mark.ok,.mark.mismatch{stroke:var(--ok);stroke-width:3.6;stroke-linecap:round;opacity:.65}
 .mark.mismatch{stroke:var(--mismatch)}
@@ -159,11 +159,12 @@ summary{cursor:pointer;color:var(--link)}
 .quantile.p99{stroke-dasharray:2 3;stroke-width:2.4}
 .quantile.max{stroke:var(--muted);stroke-width:1}
 .scatter{position:relative}
-.scatter canvas{position:absolute;cursor:crosshair}
+.scatter canvas{position:absolute;left:0;top:0;width:100%;cursor:crosshair}
 .scripted .marks,.scripted .static-only{display:none}
 .tip{position:absolute;z-index:1;pointer-events:none;background:var(--panel);border:1px solid var(--muted);border-radius:6px;padding:5px 9px;font-size:.82rem;max-width:250px;overflow-wrap:anywhere;box-shadow:0 2px 8px #0003}
 .brush{position:absolute;top:0;bottom:0;background:var(--link);opacity:.18;pointer-events:none}
 
+.lane-node{font-weight:700}
 .lane-line{stroke:var(--line)}
 .lane-names rect{fill:none}
 .lane-names[transform] rect{fill:var(--panel)}
@@ -187,7 +188,7 @@ summary{cursor:pointer;color:var(--link)}
 .step-number{font-weight:700}
 
 .narrow{display:none}
-@media (max-width:640px){nav:has(.nav-verdict){display:none}nav{position:static;flex-wrap:wrap;gap:2px 14px}html{scroll-padding-top:0}main>header.verdict{margin-top:0}.verdict-head{gap:12px}.lead{font-size:1rem}#verdict .verdict-head h1{min-height:38px}#verdict .lead{margin-left:-50px}.wide{display:none}.narrow{display:block}.narrow .lanes{width:100%}#checks thead{display:none}#checks tr,#checks tbody th,#checks td{display:block}#checks tbody th,#checks td{padding:3px 0;border:0}#checks tr{padding:6px 0;border-top:1px solid var(--line)}main{padding:0 8px 32px}section,header.verdict{padding:14px 12px;border-radius:0;margin-left:-8px;margin-right:-8px}h1{font-size:1.45rem}.verdict-head svg{width:38px;height:38px}.advice>div{display:block;padding:4px 0}}
-@media print{::details-content{content-visibility:visible}nav,button,.zoom-note,.tip{display:none}section,header.verdict{break-inside:avoid-page;border:0;padding:8px 0}.stack,.lanes{min-width:0;max-width:100%}.scroll{overflow:visible}.scripted .marks{display:inline}.scripted .scatter .static-only{display:block}.scatter canvas{display:none}}
+@media (max-width:640px){nav:has(.nav-verdict){display:none}nav{position:static;flex-wrap:wrap;gap:2px 14px}html{scroll-padding-top:0}main>header.verdict{margin-top:0}.verdict-head{gap:12px}.lead{font-size:1rem}#verdict .verdict-head h1{min-height:38px}#verdict .lead{margin-left:-50px}.wide{display:none}.narrow{display:block}.narrow .lanes{width:100%}.stack{margin-left:80px}.stacked{font-size:11px}.stack .key{margin-left:-80px}html:not(.scripted) .stacked .band-label{display:none}#checks thead{display:none}#checks tr,#checks tbody th,#checks td{display:block}#checks tbody th,#checks td{padding:3px 0;border:0}#checks tr{padding:6px 0;border-top:1px solid var(--line)}main{padding:0 8px 32px}section,header.verdict{padding:14px 12px;border-radius:0;margin-left:-8px;margin-right:-8px}h1{font-size:1.45rem}.verdict-head svg{width:38px;height:38px}.advice>div{display:block;padding:4px 0}}
+@media print{::details-content{content-visibility:visible}nav,button,.zoom-note,.tip{display:none}section,header.verdict{break-inside:avoid-page;border:0;padding:8px 0}.lanes{min-width:0;max-width:100%}.scroll{overflow:visible}.scripted .marks{display:inline}.scripted .scatter .static-only{display:block}.scatter canvas{display:none}}
 @media (forced-colors:active){.icon-ground,.mark,.bars,.violation-mark path,.bar.culprit .bar-body{forced-color-adjust:none}}
 `;

@@ -1,6 +1,7 @@
 /** The environment panel: machine, versions, configuration and fault schedule. */
 import type { JSX } from 'preact';
 import type { ByLanguage } from '../../harness/contract/language.ts';
+import { isHeld } from '../../harness/faults/heldFault.ts';
 import { fieldName } from '../data/fieldNames.ts';
 import { duration, plural, pluralEs } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
@@ -38,6 +39,8 @@ const scheduleMax = 200;
 export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.Element {
   const words = useWords(texts);
   const { schedule, ...config } = view.config;
+  // The other entries only allow a fault. The system's reactions decide when it starts and ends.
+  const timed = schedule.filter((entry) => entry.params['situation'] === undefined && !isHeld(entry));
   return (
     <Panel id="environment" title={words.title}>
       <div class="columns">
@@ -50,7 +53,7 @@ export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.E
           facts={Object.entries(config).flatMap(([name, value]) => factsOf(name, value, words.option))}
         />
       </div>
-      {schedule.length > 0 && <Schedule view={view} />}
+      {timed.length > 0 && <Schedule schedule={timed} />}
     </Panel>
   );
 }
@@ -95,9 +98,9 @@ export function Facts({
   );
 }
 
-function Schedule({ view }: { readonly view: ReportView }): JSX.Element {
+function Schedule({ schedule }: Pick<ReportView['config'], 'schedule'>): JSX.Element {
   const words = useWords(texts);
-  const { schedule } = view.config;
+  const language = useLanguage();
   return (
     <details>
       <summary>{words.schedule(schedule.length)}</summary>
@@ -117,8 +120,8 @@ function Schedule({ view }: { readonly view: ReportView }): JSX.Element {
             <tr key={id}>
               <td>{id}</td>
               <td>{visible(fault, 40)}</td>
-              <td>{duration(atMs * 1e6, view.language)}</td>
-              <td>{duration(durationMs * 1e6, view.language)}</td>
+              <td>{duration(atMs * 1e6, language)}</td>
+              <td>{duration(durationMs * 1e6, language)}</td>
               <td>{visibleJson(params, 300)}</td>
             </tr>
           ))}

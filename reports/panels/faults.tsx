@@ -4,7 +4,7 @@ import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { FaultReport } from '../../harness/contract/results.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { progressDuring, progressWithoutFaults, type Progress } from '../data/faultEffects.ts';
-import { count, decimal, duration, percent, undoneText } from '../data/format.ts';
+import { count, duration, percent, undoneText } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { ReportView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
@@ -16,7 +16,6 @@ const english = {
   title: 'Faults',
   gist: 'what each did to the clients',
   none: 'No faults were injected, so this run says nothing about partitions or crashes.',
-  situations: 'Situations',
   events: 'Event counts',
   noEvents: 'No events were counted.',
   table: 'Table of faults',
@@ -43,7 +42,6 @@ const texts: ByLanguage<typeof english> = {
     title: 'Fallos',
     gist: 'su efecto en los clientes',
     none: 'No se inyectó ningún fallo, así que esta ejecución no dice nada sobre particiones ni caídas.',
-    situations: 'Situaciones',
     events: 'Recuento de eventos',
     noEvents: 'No se contó ningún evento.',
     table: 'Tabla de fallos',
@@ -81,7 +79,6 @@ export function Faults({ view, faults }: FaultsProps): JSX.Element {
       ) : (
         <FaultTable view={view} faults={faults} quiet={quiet} />
       )}
-      <Stories view={view} />
       <h3>{words.events}</h3>
       {Object.keys(results.probes).length === 0 ? (
         <p class="note">{words.noEvents}</p>
@@ -90,34 +87,6 @@ export function Faults({ view, faults }: FaultsProps): JSX.Element {
       )}
     </Panel>
   );
-}
-
-/** The lines that the run printed as its situations ended. */
-function Stories({ view }: { readonly view: ReportView }): JSX.Element | null {
-  const words = useWords(texts);
-  const told = (view.turns ?? []).filter(({ story }) => story !== undefined);
-  if (told.length === 0) return null;
-  return (
-    <>
-      <h3>{words.situations}</h3>
-      <table class="stories">
-        <tbody>
-          {told.map(({ startNs, endNs, story }) => (
-            <tr key={startNs}>
-              <th scope="row">{timeSpan(startNs, endNs, view.language)}</th>
-              <td>{story}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </>
-  );
-}
-
-/** `2.3–3.9 s`. */
-function timeSpan(fromNs: number, toNs: number, language: Language = 'en'): string {
-  const [from, to] = [fromNs, toNs].map((ns) => decimal((ns / 1e9).toFixed(1), language));
-  return `${from}–${to} s`;
 }
 
 function FaultTable({ view, faults, quiet }: FaultsProps & { readonly quiet: Progress }): JSX.Element {

@@ -18,8 +18,8 @@ const english: readonly Entry[] = [
   ],
   ['ok', 'The operation took effect and returned the result shown.'],
   [
-    'mismatch (≠)',
-    'A cas found another value than it expected, and changed nothing. That is normal when clients compete. The history records it as fail.',
+    'refused (≠)',
+    'The operation’s condition was false, as when a cas finds another value, so it changed nothing. That is normal when clients compete. The history records it as fail.',
   ],
   [
     'fail',
@@ -33,6 +33,11 @@ const english: readonly Entry[] = [
     'process',
     'A client that performs one operation at a time. In diagrams, the name after an operation is the node that received it.',
   ],
+  [
+    'outage',
+    'A time of at least 0.25 s, and five times the median latency, in which clients tried a kind of operation and none succeeded or was refused.',
+  ],
+  ['median, p99', 'The latencies within which half of the served operations ended, and 99 % of them.'],
   ['ops 12–15', 'One operation, invoked at index 12 of the history and completed at index 15.'],
   [
     'linearization',
@@ -65,8 +70,8 @@ const spanish: readonly Entry[] = [
   ],
   ['ok', 'La operación tuvo efecto y devolvió el resultado que se muestra.'],
   [
-    'no coincide (≠)',
-    'Un cas encontró un valor distinto del esperado y no cambió nada. Es normal cuando los clientes compiten. El historial lo registra como fail.',
+    'rechazada (≠)',
+    'La condición de la operación era falsa, como cuando un cas encuentra otro valor, así que no cambió nada. Es normal cuando los clientes compiten. El historial lo registra como fail.',
   ],
   [
     'fallida (fail)',
@@ -79,6 +84,14 @@ const spanish: readonly Entry[] = [
   [
     'cliente',
     'Hace una operación cada vez. En los diagramas, el nombre que sigue a una operación es el nodo que la recibió.',
+  ],
+  [
+    'interrupción',
+    'Un periodo de al menos 0,25 s, y cinco veces la latencia mediana, en el que los clientes intentaron un tipo de operación y ninguna tuvo éxito ni fue rechazada.',
+  ],
+  [
+    'mediana, p99',
+    'La latencia que no superó la mitad de las operaciones atendidas, y la que no superó el 99 %.',
   ],
   ['ops 12–15', 'Una operación, invocada en el índice 12 del historial y completada en el 15.'],
   [

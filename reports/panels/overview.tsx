@@ -1,4 +1,4 @@
-/** Plots the whole run on a shared time axis: situations, faults, violations, latencies and throughput. */
+/** Plots the whole run on a shared time axis: faults, violations, latencies and throughput. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
@@ -10,7 +10,6 @@ import { FaultBands } from '../plots/faultBands.tsx';
 import { stageOf } from '../plots/frame.tsx';
 import { LatencyQuantiles } from '../plots/latencyQuantiles.tsx';
 import { LatencyScatter } from '../plots/latencyScatter.tsx';
-import { SituationBands } from '../plots/situationBands.tsx';
 import { Throughput } from '../plots/throughput.tsx';
 import { TimeAxis } from '../plots/timeAxis.tsx';
 import { ViolationMarks } from '../plots/violationMarks.tsx';
@@ -35,10 +34,8 @@ export function Overview({
   const kept = new Set(anomalies.slice(0, 50).flatMap(({ offending }) => offending));
   return (
     <Panel id="overview" title={words.title} gist={words.gist} isOpen={isOpen}>
-      <p class="note narrow">{words.scroll}</p>
-      <div class="scroll" tabindex={0} role="group" aria-label={words.plots}>
+      <div tabindex={0} role="group" aria-label={words.plots}>
         <div class="stack" id="stack">
-          <SituationBands stage={stage} />
           <FaultBands stage={stage} />
           <ViolationMarks stage={stage} anomalies={anomalies} detailed={detailedMax} />
           <LatencyScatter stage={stage} kept={kept} />

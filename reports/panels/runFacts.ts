@@ -1,18 +1,14 @@
-/** The facts in a report's header: what was tested, against what, and the run's metrics. */
+/** The facts in a report's header: what was tested, and against what. */
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { describeTarget } from '../../harness/contract/target.ts';
 import { applicableClaim, testedLevels } from '../data/claim.ts';
-import { failoverFacts } from '../data/failover.ts';
-import { situationFacts } from '../data/situations.ts';
+import { faultName } from '../data/faultNames.ts';
 import { fieldName } from '../data/fieldNames.ts';
 import { count, listed } from '../data/format.ts';
 import type { HistoryView, ReportView } from '../data/view.ts';
 import type { FactProps } from './fact.tsx';
-import { trafficFacts } from './traffic.tsx';
 import { verdictWord } from './validity.tsx';
-import { lostWritesText } from '../data/lostWrites.ts';
-import { unjudgedReadsNote, unreadNote } from '../data/unjudged.ts';
 import { checkWords } from './checkWords.ts';
 
 const english = {
@@ -21,10 +17,9 @@ const english = {
   against: 'checked against',
   ownChecks: "the workload's checks",
   claim: 'claim',
+  invariants: 'invariants checked',
   excused: 'only for clients that stay on one node',
   unchecked: 'not checked',
-  wrongTotals: 'wrong totals',
-  of: 'of',
 };
 
 const texts: ByLanguage<typeof english> = {
@@ -35,10 +30,9 @@ const texts: ByLanguage<typeof english> = {
     against: 'se comprobó',
     ownChecks: 'lo que exige la carga de trabajo',
     claim: 'promesa',
+    invariants: 'invariantes comprobados',
     excused: 'solo para clientes que no cambian de nodo',
     unchecked: 'sin comprobar',
-    wrongTotals: 'sumas incorrectas',
-    of: 'de',
   },
 };
 
@@ -47,8 +41,9 @@ export function runFacts(view: ReportView): FactProps[] {
   const { config, language = 'en' } = view;
   const label = (field: string): string => fieldName(field, language);
   const { facts } = describeTarget(config);
-  // Those of a test function are known only afterwards.
-  const faults = config.faults.length > 0 ? config.faults : Object.keys(view.results.faults);
+  const faults = Object.entries(view.results.faults)
+    .filter(([, { injected }]) => injected > 0)
+    .map(([fault, { injected }]) => `${faultName(fault, language)} ${count(injected, language)}×`);
   return [
     ...facts.map(([name, value], at) => ({
       // The name of a role follows the field.
@@ -72,22 +67,22 @@ function checksOf({ judged, instead = {} }: Results['guarantee']): readonly stri
   return [...new Set([...judged, ...Object.values(instead).flat()])];
 }
 
-/** The checked guarantees, the claim and the run's metrics. An unchecked claim comes last. */
+/** The checked guarantees and the claim. An unchecked claim comes last. */
 export function verdictFacts(view: HistoryView, isRun: boolean): readonly FactProps[] {
   const { language = 'en' } = view;
   const words = texts[language];
   const guarantee = shownGuarantee(view.results);
   const { claimHeld } = guarantee;
+  const { invariants = [] } = view.results;
   const claim = claimFact(guarantee, language);
   const checked = { name: words.against, value: listed(checksOf(guarantee), language) || words.ownChecks };
   const isChecked = claimHeld !== null;
   return [
     ...(checked.value === claim.value ? [] : [checked]),
     ...(isRun && isChecked ? [claim] : []),
-    ...metricsOf(view),
-    ...situationFacts(view.results, language),
-    ...failoverFacts(view.results, language),
-    ...trafficFacts(view.results, language),
+    ...(invariants.length === 0
+      ? []
+      : [{ name: words.invariants, value: count(invariants.length, language) }]),
     ...(isChecked ? [] : [claim]),
   ];
 }
@@ -115,42 +110,17 @@ function claimFact(guarantee: Results['guarantee'], language: Language): FactPro
   // The other parts of a violated claim may have held.
   const broken = claimed.filter((level) => violated.includes(level));
   if (claimHeld === false && broken.length > 0) return fact(broken, verdictWord(false, language));
-  // Older results have no `claimHeld`.
+  // Older results have no `claimHeld`, and the headline says that it held.
   if (claimHeld !== null)
-    return fact(claimed, claimHeld === undefined ? '' : verdictWord(claimHeld, language));
+    return fact(
+      claimed,
+      claimHeld === undefined || claimHeld === true ? '' : verdictWord(claimHeld, language),
+    );
   const open = claimed.filter((level) => !held.includes(level));
   if (open.length === 0) return fact(claimed, '');
   // A violated level leaves the claim open only if clients did not meet its condition.
   const isExcused = open.some((level) => violated.includes(level));
   return fact(open, isExcused ? words.excused : words.unchecked);
-}
-
-/** Convergence time, lost writes and stale reads. If a metric is missing, the checks panel gives the reason. */
-function metricsOf({ results: { figures, checkers }, language = 'en' }: HistoryView): readonly FactProps[] {
-  const words = texts[language];
-  const { convergedMs = null, lost = null, staleReads = null } = figures ?? {};
-  const loss = figures?.isLostOrRepeated ? words.wrongTotals : words.lost;
-  return [
-    ...(convergedMs === null
-      ? []
-      : [{ name: words.convergence, value: `${count(convergedMs, language)} ms` }]),
-    ...(lost === null
-      ? []
-      : [
-          {
-            name: loss,
-            value: `${lostWritesText(lost, figures?.writes, language)}${unreadNote(checkers, language)}`,
-          },
-        ]),
-    ...(staleReads === null
-      ? []
-      : [
-          {
-            name: words.stale,
-            value: `${count(staleReads.stale, language)} ${words.of} ${count(staleReads.reads, language)}${unjudgedReadsNote(checkers, language)}`,
-          },
-        ]),
-  ];
 }
 
 /** The bug, and the options that do not have their default values. */

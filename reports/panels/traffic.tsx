@@ -42,7 +42,7 @@ export function Challenge({
   );
 }
 
-/** Availability is left out, because the outcome bar shows it. */
+/** Availability is left out, because the table of operations shows it. */
 export function trafficFacts(
   { traffic }: Pick<Results, 'traffic'>,
   language: Language,

@@ -1,47 +1,43 @@
-/** The header of the report: the verdict, its counterexample, what was tested, and how to reproduce the run. */
+/** The header of the report: the verdict, its counterexample, an account of the run, and how to reproduce it. */
 import type { ComponentChildren, JSX } from 'preact';
 import type { Explanation } from '../../harness/contract/explanation.ts';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import { stallKind } from '../../harness/contract/results.ts';
+import { strongest } from '../../harness/verdict/levels.ts';
 import { testedLevels } from '../data/claim.ts';
-import { asSentence, capitalised, listed, plural, pluralEs } from '../data/format.ts';
+import { asSentence, capitalised, plural, pluralEs } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import { nemesisEventsOf, type HistoryView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
+import { checkName } from '../story/checkNames.ts';
 import { situationAt } from '../story/circumstances.ts';
 import { failureHeadline } from '../story/failure.ts';
 import { languages } from '../story/languages.ts';
 import { passHeadline } from '../story/pass.ts';
+import { Account } from './account.tsx';
 import { Advice } from './advice.tsx';
 import { Commands } from './commands.tsx';
-import { Fact, type FactProps } from './fact.tsx';
+import type { FactProps } from './fact.tsx';
 import { Challenge } from './traffic.tsx';
 import { verdictWord, VerdictIcon, validityClass } from './validity.tsx';
-import { OutcomeBar } from './outcomeBar.tsx';
 import { verdictFacts } from './runFacts.ts';
 import { ProblemText } from './problem.tsx';
 
+/** A pass says what this many of its guarantees mean. The panel of checks has all. */
+const levelsMax = 3;
+
 const english = {
-  tested: 'What was tested',
   warnings: (number: number) => plural(number, 'warning'),
   noPass: 'No violation was found, but that alone is not a pass.',
   passedAll: 'The history passed every check',
-  passed: 'The history passed the checks for',
-  under: (faults: number) => `with ${faults === 0 ? 'no faults' : plural(faults, 'fault')} injected`,
 };
 
 const texts: ByLanguage<typeof english> = {
   en: english,
   es: {
-    tested: 'Qué se probó',
     warnings: (number) => pluralEs(number, 'aviso'),
     noPass: 'No se encontró ninguna violación, pero eso no basta para superar la prueba.',
     passedAll: 'El historial superó todas las comprobaciones',
-    passed: 'El historial superó las comprobaciones de',
-    under: (faults) =>
-      faults === 0
-        ? 'sin fallos inyectados'
-        : `con ${pluralEs(faults, 'fallo inyectado', 'fallos inyectados')}`,
   },
 };
 
@@ -57,6 +53,8 @@ interface HeaderProps extends VerdictProps {
   readonly isRun: boolean;
   /** Stands for the facts while they are folded. */
   readonly title: string;
+  /** When the violation was seen. */
+  readonly violationNs: number | undefined;
   /** The counterexample. */
   readonly children: ComponentChildren;
 }
@@ -67,6 +65,7 @@ export function VerdictHeader({
   facts,
   isRun,
   title,
+  violationNs,
   children,
 }: HeaderProps): JSX.Element {
   const { results } = view;
@@ -76,23 +75,15 @@ export function VerdictHeader({
       {paragraphs(warning).join(' ')}
     </p>
   ));
-  const tested = (
-    <>
-      <dl class="facts">
-        {[...facts, ...verdictFacts(view, isRun)].map((fact) => (
-          <Fact key={fact.name} {...fact} />
-        ))}
-      </dl>
-      {results.problem === undefined && <OutcomeBar view={view} />}
-    </>
-  );
+  // The warnings of a run mostly say what it did not test, which matters little once it has failed.
+  const areFolded = isRun && results.valid === false && warnings.length > 0;
   return (
     <header class={`verdict ${validityClass(results.valid)}`} id="verdict">
       <div class="verdict-head">
         <VerdictIcon valid={results.valid} size={56} />
         <div>
           <h1>{asSentence(headline({ view, explanation }))}</h1>
-          <p class="lead">{explanation ? visible(explanation.what, 600) : leadOf(view, isRun)}</p>
+          <p class="lead">{explanation ? visible(explanation.what, 600) : leadOf(view)}</p>
           {explanation?.invariant !== undefined && (
             <p class="lead invariant">{visible(explanation.invariant, 600)}</p>
           )}
@@ -103,25 +94,22 @@ export function VerdictHeader({
       {children}
       {explanation ? <Advice explanation={explanation} /> : <SituationOfFailure view={view} />}
       <ProblemText view={view} />
-      {results.valid === false ? (
-        <details>
-          <summary>
-            {words.tested}: {visible(title)}
-          </summary>
-          {tested}
-        </details>
-      ) : (
-        tested
-      )}
-      {/* The warnings of a run mostly say what it did not test, which matters little once it has failed. */}
-      {isRun && results.valid === false && warnings.length > 0 ? (
-        <details>
-          <summary>⚠ {words.warnings(warnings.length)}</summary>
-          {warnings}
-        </details>
-      ) : (
-        warnings
-      )}
+      <Account
+        view={view}
+        facts={[...facts, ...verdictFacts(view, isRun)]}
+        title={title}
+        violationNs={violationNs}
+        warnings={
+          areFolded ? (
+            <details>
+              <summary>⚠ {words.warnings(warnings.length)}</summary>
+              {warnings}
+            </details>
+          ) : (
+            warnings
+          )
+        }
+      />
       <Commands results={results} />
     </header>
   );
@@ -162,7 +150,7 @@ export function headline({ view: { results, language = 'en' }, explanation }: Ve
 }
 
 /** The sentence under the headline, when there is no violation to explain. */
-function leadOf({ results, bands, language = 'en' }: HistoryView, isRun: boolean): string {
+function leadOf({ results, language = 'en' }: HistoryView): string {
   const words = texts[language];
   // This reason starts with the program's name, which must not be capitalised.
   if (results.problem !== undefined)
@@ -178,13 +166,9 @@ function leadOf({ results, bands, language = 'en' }: HistoryView, isRun: boolean
   if (gap !== undefined) return [words.noPass, ...reasons].join(' ');
   if (results.valid !== true) return reasons.join(' ') || verdictWord(results.valid, language);
   const { judged, held } = results.guarantee;
-  const levels = listed(
-    testedLevels(judged)
-      .filter((level) => held.includes(level))
-      .map((level) => visible(level)),
-    language,
+  const levels = strongest(testedLevels(judged).filter((level) => held.includes(level))).slice(0, levelsMax);
+  const meanings = levels.map(
+    (level) => `${capitalised(checkName(level, language))}: ${languages[language].guarantees[level]}.`,
   );
-  const passed = levels === '' ? words.passedAll : `${words.passed} ${levels}`;
-  if (!isRun) return `${passed}.`;
-  return `${passed}, ${words.under(bands.length)}.`;
+  return meanings.join(' ') || `${words.passedAll}.`;
 }

@@ -3,10 +3,11 @@ import type { JSX } from 'preact';
 import type { Band } from '../data/bands.ts';
 import { faultName } from '../data/faultNames.ts';
 import { atSeconds, duration } from '../data/format.ts';
-import { left, EventLines, plotWidth, round, width, Zoomed, type Stage } from './frame.tsx';
+import { bandLabelFits } from './bandLabel.ts';
+import { across, Caption, EventLines, Zoomed, type Stage } from './frame.tsx';
+import { round } from './round.ts';
 
 const rowHeight = 22;
-const headroom = 22;
 /** Bands that overlap by no more than this, in plot units, look consecutive. */
 const overlapMax = 2;
 /** Further bands that overlap share the last row. */
@@ -25,20 +26,16 @@ export function FaultBands({ stage }: { readonly stage: Stage }): JSX.Element | 
     .map(({ name, label }) => `${label} ${stage.view.bands.filter(({ fault }) => fault === name).length}×`)
     .join(', ')}.`;
   return (
-    <svg
-      class="plot"
-      id="fault-bands"
-      viewBox={`0 0 ${width} ${height + headroom + 6}`}
-      role="img"
-      aria-labelledby="faults-t faults-d"
-    >
-      <title id="faults-t">{stage.words.activeFaults}</title>
-      <desc id="faults-d">{description}</desc>
-      <text class="plot-title" x={left} y={14}>
-        {stage.words.activeFaults}
-      </text>
-      <g transform={`translate(${left} ${headroom})`}>
-        <rect class="plot-ground" width={plotWidth} height={height} />
+    <>
+      <Caption
+        title={stage.words.activeFaults}
+        legend={
+          stage.healedNs === null ? [] : [[stage.words.healed, <path class="heal-line" d="M10 0V12" />]]
+        }
+      />
+      <svg class="stacked" id="fault-bands" height={height} role="img" aria-labelledby="faults-t faults-d">
+        <title id="faults-t">{stage.words.activeFaults}</title>
+        <desc id="faults-d">{description}</desc>
         <Zoomed height={height}>
           <EventLines stage={stage} height={height} />
           {rows.map((row, at) => (
@@ -59,10 +56,9 @@ export function FaultBands({ stage }: { readonly stage: Stage }): JSX.Element | 
             ))}
           </g>
         ))}
-        <rect class="plot-edge" width={plotWidth} height={height} />
-        <HealLabel stage={stage} />
-      </g>
-    </svg>
+        <rect class="plot-edge" width="100%" height={height} />
+      </svg>
+    </>
   );
 }
 
@@ -101,14 +97,14 @@ function BandShape({ stage, band, y }: BandProps): JSX.Element {
   );
 }
 
-/** Assumes about seven units per character. If no label fits, the band has only its tooltip. */
+/** If no label fits, the band has only its tooltip. */
 function BandLabel({ stage, band, y }: BandProps): JSX.Element {
   const [from, to] = [stage.x(band.fromNs), stage.x(band.toNs)];
-  const text = [band.label, band.shortLabel].find((label) => label.length * 6.6 + 10 <= to - from);
+  const text = [band.label, band.shortLabel].find((label) => bandLabelFits(label, to - from));
   return (
     <text
       class="band-label"
-      x={round((from + to) / 2)}
+      x={across((from + to) / 2)}
       y={y}
       text-anchor="middle"
       data-from={Math.round(band.fromNs / 1e3)}
@@ -117,22 +113,6 @@ function BandLabel({ stage, band, y }: BandProps): JSX.Element {
       data-short={band.shortLabel}
     >
       {text ?? ''}
-    </text>
-  );
-}
-
-/** It is placed like the mark of a violation, so that the page's script moves both alike. */
-function HealLabel({ stage }: { readonly stage: Stage }): JSX.Element | null {
-  if (stage.healedNs === null) return null;
-  return (
-    <text
-      class="tick heal-label"
-      transform={`translate(${round(stage.x(stage.healedNs))} 17)`}
-      y={-23}
-      text-anchor="middle"
-      data-at={Math.round(stage.healedNs / 1e3)}
-    >
-      {stage.words.healed}
     </text>
   );
 }

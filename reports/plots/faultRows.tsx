@@ -4,7 +4,7 @@ import { activeIn, type Band } from '../data/bands.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import type { ViolationWindow } from '../data/violationWindow.ts';
 import { useWords } from '../page/language.ts';
-import { round } from './frame.tsx';
+import { round } from './round.ts';
 import type { LaneLayout } from './lanes.ts';
 import { laneWords } from './laneWords.ts';
 
@@ -48,7 +48,7 @@ export function FaultRows({
         const label = plot?.label ?? band.fault;
         const times = words.span(band.fromNs, band.toNs);
         const text = `${[label, band.shortLabel].join(' ').trim()}${isTimed ? ` (${times})` : ''}`;
-        const fits = from + 8 + text.length * characterWidth < layout.width;
+        const { x, anchor } = placeOf(text, from, to, layout.width);
         const y = head + at * bandHeight;
         return (
           <g key={band.index}>
@@ -62,12 +62,7 @@ export function FaultRows({
             >
               <title>{band.detail}</title>
             </rect>
-            <text
-              class="band-label"
-              x={fits ? round(from) + 8 : round(layout.width) - 2}
-              y={y + 14}
-              text-anchor={fits ? 'start' : 'end'}
-            >
+            <text class="band-label" x={round(x)} y={y + 14} text-anchor={anchor}>
               {text}
             </text>
           </g>
@@ -75,4 +70,17 @@ export function FaultRows({
       })}
     </g>
   );
+}
+
+/** Beside the band if there is room, so that a label does not hide a short one. */
+function placeOf(
+  text: string,
+  from: number,
+  to: number,
+  width: number,
+): { readonly x: number; readonly anchor: 'start' | 'end' } {
+  const length = text.length * characterWidth + 8;
+  if (to + length < width) return { x: to + 8, anchor: 'start' };
+  if (length < from) return { x: from - 8, anchor: 'end' };
+  return from + length < width ? { x: from + 8, anchor: 'start' } : { x: width - 2, anchor: 'end' };
 }

@@ -1,7 +1,7 @@
 /**
- * The frame shared by a run's stacked plots: their size, the x axis in seconds, the shading of active faults, and the
- * violation lines. Each plot draws its data into a nested SVG, so that the page's script can zoom all plots together
- * by changing their viewBoxes. Text stays outside the nested SVG, because it must not be stretched.
+ * The frame shared by a run's stacked plots: the x axis in seconds, the shading of active faults, and the violation
+ * lines. A plot is as wide as the screen allows. It draws its data into a nested SVG, which is stretched to that width,
+ * and which the page's script zooms by changing its viewBox. Text stays outside it, and is placed in percent.
  */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
@@ -11,12 +11,8 @@ import { nemesisEventsOf, type HistoryView } from '../data/view.ts';
 import { round } from './round.ts';
 import { plotWords } from './words.ts';
 
-/** In SVG units. The page scales the plot to the window's width. */
-export const width = 1160;
-/** Wide enough for the longest fault name. */
-export const left = 108;
-export const right = 104;
-export const plotWidth = width - left - right;
+/** In the units of the nested SVG, which are about pixels on a wide screen. */
+export const plotWidth = 1000;
 
 /** Drawing context shared by all plots on a page. */
 export interface Stage {
@@ -58,6 +54,31 @@ export interface YTick {
   readonly text: string;
 }
 
+/** A position inside a plot, for what lies outside its nested SVG. */
+export function across(x: number): string {
+  return `${round((100 * x) / plotWidth)}%`;
+}
+
+/** The title of a plot, with its legend: the name of each mark, and a sample in a box of 20 by 12 pixels. */
+export function Caption(props: {
+  readonly title: string;
+  readonly legend?: readonly (readonly [name: string, sample: JSX.Element])[];
+}): JSX.Element {
+  return (
+    <p class="key">
+      <b>{props.title}</b>
+      {props.legend?.map(([name, sample]) => (
+        <span key={name}>
+          <svg width="20" height="12" aria-hidden="true">
+            {sample}
+          </svg>
+          {name}
+        </span>
+      ))}
+    </p>
+  );
+}
+
 export interface FrameProps {
   readonly stage: Stage;
   readonly id: string;
@@ -68,51 +89,34 @@ export interface FrameProps {
   readonly yTicks: readonly YTick[];
   /** The plot's data, which is stretched when the user zooms. */
   readonly children: ComponentChildren;
-  /** Labels, drawn to the right of the plot. */
-  readonly labels?: ComponentChildren;
 }
 
-export const headroom = 22;
-
-/** One plot in the stack. From back to front: heading, grid, faults, data and violations. */
+/** One plot in the stack. From back to front: grid, faults, data and violations. */
 export function Frame(props: FrameProps): JSX.Element {
-  const { stage, id, title, description, height, yTicks, children, labels } = props;
+  const { stage, id, title, description, height, yTicks, children } = props;
   return (
-    <svg
-      class="plot"
-      id={id}
-      viewBox={`0 0 ${width} ${height + headroom + 6}`}
-      role="img"
-      aria-labelledby={`${id}-t ${id}-d`}
-    >
+    <svg class="stacked" id={id} height={height} role="img" aria-labelledby={`${id}-t ${id}-d`}>
       <title id={`${id}-t`}>{title}</title>
       <desc id={`${id}-d`}>{description}</desc>
-      <text class="plot-title" x={left} y={14}>
-        {title}
-      </text>
-      <g transform={`translate(${left} ${headroom})`}>
-        <rect class="plot-ground" width={plotWidth} height={height} />
-        {yTicks.map(({ y, text }) => (
-          <g key={y}>
-            <line class="grid" x1={0} x2={plotWidth} y1={round(y)} y2={round(y)} />
-            <text class="tick" x={-8} y={round(y) + 4} text-anchor="end">
-              {text}
-            </text>
-          </g>
-        ))}
-        <Zoomed height={height}>
-          <FaultShading stage={stage} height={height} />
-          {children}
-          <EventLines stage={stage} height={height} />
-        </Zoomed>
-        <rect class="plot-edge" width={plotWidth} height={height} />
-        {labels}
-      </g>
+      {yTicks.map(({ y, text }) => (
+        <g key={y}>
+          <line class="grid" x1={0} x2="100%" y1={round(y)} y2={round(y)} />
+          <text class="tick" x={-8} y={round(y) + 4} text-anchor="end">
+            {text}
+          </text>
+        </g>
+      ))}
+      <Zoomed height={height}>
+        <FaultShading stage={stage} height={height} />
+        {children}
+        <EventLines stage={stage} height={height} />
+      </Zoomed>
+      <rect class="plot-edge" width="100%" height={height} />
     </svg>
   );
 }
 
-/** The part of a plot that the script may stretch along x. */
+/** The part of a plot that is stretched along x. */
 export function Zoomed(props: {
   readonly height: number;
   readonly children: ComponentChildren;
@@ -120,7 +124,7 @@ export function Zoomed(props: {
   return (
     <svg
       class="zoomed"
-      width={plotWidth}
+      width="100%"
       height={props.height}
       viewBox={`0 0 ${plotWidth} ${props.height}`}
       preserveAspectRatio="none"
@@ -164,5 +168,3 @@ export function EventLines({
     </g>
   );
 }
-
-export { round };

@@ -3,11 +3,10 @@ import { line } from 'd3-shape';
 import type { JSX } from 'preact';
 import { duration } from '../data/format.ts';
 import { quantile, type Window } from '../data/windows.ts';
-import { Frame, plotWidth, type Stage } from './frame.tsx';
+import { Caption, Frame, type Stage } from './frame.tsx';
 import { latencyScaleOf, latencyTicks, type LatencyScale } from './latencyScatter.tsx';
 
 const height = 170;
-const labelPitch = 15;
 
 const quantiles = [
   { share: 0.5, name: 'p50' },
@@ -33,25 +32,31 @@ export function LatencyQuantiles({
   const y = latencyScaleOf(successful, height);
   const lines = quantiles.map(({ share, name }) => ({ name, points: pointsOf(windows, share) }));
   const [first] = windows;
+  const title = stage.words.quantiles(duration(first?.lengthNs ?? 0, stage.language));
+  const legend = quantiles.map(
+    ({ name }) => [name, <path class={`quantile ${name}`} d="M1 6H19" />] as const,
+  );
   return (
-    <Frame
-      stage={stage}
-      id="quantiles"
-      title={stage.words.quantiles(duration(first?.lengthNs ?? 0, stage.language))}
-      description={describe(stage)}
-      height={height}
-      yTicks={latencyTicks(y)}
-      labels={<LineLabels y={y} lines={lines} />}
-    >
-      {lines.map(({ name, points }) => (
-        <path
-          key={name}
-          class={`quantile ${name}`}
-          d={pathOf(stage, y, points)}
-          vector-effect="non-scaling-stroke"
-        />
-      ))}
-    </Frame>
+    <>
+      <Caption title={title} legend={legend} />
+      <Frame
+        stage={stage}
+        id="quantiles"
+        title={title}
+        description={describe(stage)}
+        height={height}
+        yTicks={latencyTicks(y)}
+      >
+        {lines.map(({ name, points }) => (
+          <path
+            key={name}
+            class={`quantile ${name}`}
+            d={pathOf(stage, y, points)}
+            vector-effect="non-scaling-stroke"
+          />
+        ))}
+      </Frame>
+    </>
   );
 }
 
@@ -80,32 +85,4 @@ function describe(stage: Stage): string {
     ({ share, name }) => `${name} ${duration(quantile(ascending, share) ?? NaN, stage.language)}`,
   );
   return `${stage.words.aboutQuantiles}: ${summaries.join(', ')}.`;
-}
-
-/** Labels each line at its right end, spreading out labels that would overlap. */
-function LineLabels({
-  y,
-  lines,
-}: {
-  readonly y: LatencyScale;
-  readonly lines: readonly { readonly name: string; readonly points: readonly Point[] }[];
-}): JSX.Element {
-  let above = height + labelPitch;
-  return (
-    <g>
-      {lines.map(({ name, points }) => {
-        const last = points.findLast(({ latencyNs }) => latencyNs !== null)?.latencyNs;
-        if (last === undefined || last === null) return null;
-        above = Math.min(y(Math.max(1, last)), above - labelPitch);
-        return (
-          <g key={name} transform={`translate(${plotWidth + 8} ${Math.round(above)})`}>
-            <line class={`quantile ${name}`} x2={22} />
-            <text class="tick" x={28} y={4}>
-              {name}
-            </text>
-          </g>
-        );
-      })}
-    </g>
-  );
 }

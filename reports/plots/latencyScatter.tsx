@@ -9,12 +9,10 @@ import { count, duration } from '../data/format.ts';
 import { outcomeNames, shownOutcomeOf, type ShownOutcome } from '../data/outcomes.ts';
 import { sampled } from '../data/sample.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { useLanguage } from '../page/language.ts';
-import { Frame, headroom, left, plotWidth, width, round, type Stage, type YTick } from './frame.tsx';
+import { Caption, Frame, plotWidth, type Stage, type YTick } from './frame.tsx';
+import { round } from './round.ts';
 
-const height = 260;
-/** Passed to browser/scatter.ts. */
-const geometry = { left, top: headroom, width: plotWidth, height, page: width };
+const height = 230;
 
 /** The mark of each outcome, as path commands around a point: a dot, a cross, a triangle, an open circle. */
 const shapes: Readonly<Record<ShownOutcome, string>> = {
@@ -70,32 +68,47 @@ export function LatencyScatter({
   const shown = sampled(operations, endNs, kept);
   const all = count(operations.length, language);
   const partial = shown.length < operations.length;
+  const legend = drawingOrder.map(
+    (outcome) =>
+      [
+        outcomeNames[language][outcome],
+        <path class={`mark ${outcome} sample`} d={`M13 6${shapes[outcome]}`} />,
+      ] as const,
+  );
   return (
-    <div
-      class="scatter"
-      id="scatter"
-      data-plot={JSON.stringify({ ...geometry, endNs: stage.x.domain()[1], lowNs: fromNs, highNs: toNs })}
-    >
-      <Frame
-        stage={stage}
-        id="latency"
-        title={words.latency}
-        description={words.aboutLatency(
-          all,
-          words.span(duration(fromNs, language), duration(toNs, language)),
-        )}
-        height={height}
-        yTicks={latencyTicks(y)}
-        labels={<ScatterLegend />}
+    <>
+      <Caption title={words.latency} legend={legend} />
+      <div
+        class="scatter"
+        id="scatter"
+        data-plot={JSON.stringify({
+          units: plotWidth,
+          height,
+          endNs: stage.x.domain()[1],
+          lowNs: fromNs,
+          highNs: toNs,
+        })}
       >
-        <g class="marks">
-          {drawingOrder.map((outcome) => (
-            <path key={outcome} class={`mark ${outcome}`} d={markPath(stage, y, shown, outcome)} />
-          ))}
-        </g>
-      </Frame>
-      {partial && <p class="note static-only">{words.sample(count(shown.length, language), all)}</p>}
-    </div>
+        <Frame
+          stage={stage}
+          id="latency"
+          title={words.latency}
+          description={words.aboutLatency(
+            all,
+            words.span(duration(fromNs, language), duration(toNs, language)),
+          )}
+          height={height}
+          yTicks={latencyTicks(y)}
+        >
+          <g class="marks">
+            {drawingOrder.map((outcome) => (
+              <path key={outcome} class={`mark ${outcome}`} d={markPath(stage, y, shown, outcome)} />
+            ))}
+          </g>
+        </Frame>
+        {partial && <p class="note static-only">{words.sample(count(shown.length, language), all)}</p>}
+      </div>
+    </>
   );
 }
 
@@ -112,22 +125,6 @@ function markPath(
         `M${roundToTenth(stage.x(startNs))} ${roundToTenth(y(Math.max(1, endNs - startNs)))}${shapes[outcome]}`,
     )
     .join('');
-}
-
-function ScatterLegend(): JSX.Element {
-  const names = outcomeNames[useLanguage()];
-  return (
-    <g transform={`translate(${plotWidth + 12} 14)`}>
-      {drawingOrder.map((outcome, at) => (
-        <g key={outcome} transform={`translate(0 ${at * 20})`}>
-          <path class={`mark ${outcome} sample`} d={`M5 -4${shapes[outcome]}`} />
-          <text class="tick" x={16} y={0}>
-            {names[outcome]}
-          </text>
-        </g>
-      ))}
-    </g>
-  );
 }
 
 function roundToTenth(value: number): number {

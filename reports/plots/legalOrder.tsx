@@ -4,7 +4,7 @@ import type { FoundAnomaly } from '../data/anomalies.ts';
 import { stateText } from '../data/stateText.ts';
 import { truncated, visible } from '../data/text.ts';
 import { useLanguage, useWords } from '../page/language.ts';
-import { round } from './frame.tsx';
+import { round } from './round.ts';
 import { barTop, laneHeight, type LaneLayout } from './lanes.ts';
 import { laneWords } from './laneWords.ts';
 

@@ -26,6 +26,16 @@ export function Patterns({ faults }: { readonly faults: readonly FaultPlot[] }):
             />
           </pattern>
         ))}
+        <pattern
+          id="hatch-cut"
+          width={6}
+          height={6}
+          patternUnits="userSpaceOnUse"
+          patternTransform="rotate(45)"
+        >
+          <path class="hatch-halo" d="M1.5 0V6" />
+          <path class="hatch-cut" d="M2.6 0V6" />
+        </pattern>
         <OutcomeHatching name="fail" path="M0 3H6M3 0V6" />
         <OutcomeHatching name="info" path="M-2 8L8 -2M-2 2L2 -2M4 8L8 4" />
       </defs>

@@ -18,7 +18,7 @@ import { decidingPart, tagOf, type ViolationWindow } from '../data/violationWind
 import { useLanguage } from '../page/language.ts';
 import { mentionedFaults } from '../story/explanation.ts';
 import { bandHeight, bandRows, FaultRows, head } from './faultRows.tsx';
-import { round } from './frame.tsx';
+import { round } from './round.ts';
 import { barHeight, barTop, laneHeight, layOut, type LaneBar, type LaneLayout } from './lanes.ts';
 import { LegalOrder } from './legalOrder.tsx';
 import { processName } from '../../harness/checkers/describe.ts';
@@ -155,10 +155,9 @@ function Drawing(props: DrawingProps): JSX.Element {
               name: faults.get(fault)?.label ?? fault,
               y: head + at * bandHeight + 14,
             })),
-            ...layout.lanes.map((process, lane) => ({
-              name: laneLabelIn(window, process, noun),
-              y: top + lane * laneHeight + laneHeight / 2 + 4,
-            })),
+            ...layout.lanes.flatMap((process, lane) =>
+              laneNames(window, process, noun, top + (lane + 0.5) * laneHeight + 4),
+            ),
           ]}
           height={height}
         />
@@ -167,9 +166,22 @@ function Drawing(props: DrawingProps): JSX.Element {
   );
 }
 
-function laneLabelIn({ shown }: ViolationWindow, process: number, noun: string): string {
-  const first = shown.find(({ operation }) => operation.invocation.process === process);
-  return laneLabel(processName(first?.operation.invocation ?? { process }), noun);
+interface Name {
+  readonly name: string;
+  readonly y: number;
+  readonly isNode?: true;
+}
+
+/** The text of a violation names nodes, so a lane whose operations all went to one node names that first. */
+function laneNames({ shown }: ViolationWindow, process: number, noun: string, y: number): readonly Name[] {
+  const own = shown.filter(({ operation }) => operation.invocation.process === process);
+  const name = laneLabel(processName(own[0]?.operation.invocation ?? { process }), noun);
+  const [node = '', ...others] = new Set(own.map(nodeOf));
+  if (node === '' || others.length > 0) return [{ name, y }];
+  return [
+    { name: node, y: y - 8, isNode: true },
+    { name, y: y + 8 },
+  ];
 }
 
 /** Long labels would make the diagram wide and sparse. A bar's tooltip has a longer description. */
@@ -195,18 +207,12 @@ function descriptionOf(window: ViolationWindow, language: Language): string {
 }
 
 /** The row labels. The page's script keeps them in view when the diagram is scrolled. */
-function Names({
-  names,
-  height,
-}: {
-  readonly names: readonly { readonly name: string; readonly y: number }[];
-  readonly height: number;
-}): JSX.Element {
+function Names({ names, height }: { readonly names: readonly Name[]; readonly height: number }): JSX.Element {
   return (
     <g class="lane-names">
       <rect width={leftMargin - 4} height={height} />
-      {names.map(({ name, y }) => (
-        <text key={y} class="tick" x={leftMargin - 10} y={y} text-anchor="end">
+      {names.map(({ name, y, isNode }) => (
+        <text key={y} class={isNode ? 'lane-node' : 'tick'} x={leftMargin - 10} y={y} text-anchor="end">
           {name}
         </text>
       ))}
@@ -232,13 +238,19 @@ function Times({
     { x: from, timeNs: operation.startNs },
     ...(isOpenEnded ? [] : [{ x: to, timeNs: operation.endNs }]),
   ]);
+  const timesNs = [...new Set(marks.map(({ timeNs }) => timeNs))];
+  // Enough to tell the times apart.
+  const decimals =
+    [3, 4, 5].find(
+      (some) => new Set(timesNs.map((ns) => (ns / 1e9).toFixed(some))).size === timesNs.length,
+    ) ?? 6;
   let occupied = -Infinity;
   return (
     <g>
       {marks
         .sort((a, b) => a.x - b.x)
         .map(({ x, timeNs }) => {
-          const free = x - occupied > 74;
+          const free = x - occupied > 53 + 7 * decimals;
           if (free) occupied = x;
           return (
             <g key={x}>
@@ -257,7 +269,7 @@ function Times({
                   y={13}
                   text-anchor={x > layout.width - 40 ? 'end' : x < 40 ? 'start' : 'middle'}
                 >
-                  {atSeconds(timeNs, language)}
+                  {atSeconds(timeNs, language, decimals)}
                 </text>
               )}
             </g>

@@ -4,8 +4,8 @@ import type { JSX } from 'preact';
 import { count, duration } from '../data/format.ts';
 import { outcomeNames } from '../data/outcomes.ts';
 import type { Window } from '../data/windows.ts';
-import { useLanguage } from '../page/language.ts';
-import { Frame, plotWidth, round, type Stage } from './frame.tsx';
+import { Caption, Frame, type Stage } from './frame.tsx';
+import { round } from './round.ts';
 
 const height = 130;
 const outcomes = ['ok', 'mismatch', 'fail', 'info'] as const;
@@ -24,25 +24,35 @@ export function Throughput({
     .range([height, 0]);
   const [first] = windows;
   const completed = windows.reduce((sum, window) => sum + total(window), 0);
+  const title = words.throughput(duration(first?.lengthNs ?? 0, language));
+  const legend = outcomes.map(
+    (outcome) =>
+      [
+        outcomeNames[language][outcome],
+        <rect class={`bars ${outcome}`} x={6} y={0.5} width={13} height={11} />,
+      ] as const,
+  );
   return (
-    <Frame
-      stage={stage}
-      id="throughput"
-      title={words.throughput(duration(first?.lengthNs ?? 0, language))}
-      description={words.aboutThroughput(count(completed, language))}
-      height={height}
-      yTicks={y.ticks(3).map((value) => ({ y: y(value), text: count(value, language) }))}
-      labels={<Legend />}
-    >
-      {outcomes.map((outcome, at) => (
-        <path
-          key={outcome}
-          class={`bars ${outcome}`}
-          d={barsPath(stage, y, windows, at)}
-          vector-effect="non-scaling-stroke"
-        />
-      ))}
-    </Frame>
+    <>
+      <Caption title={title} legend={legend} />
+      <Frame
+        stage={stage}
+        id="throughput"
+        title={title}
+        description={words.aboutThroughput(count(completed, language))}
+        height={height}
+        yTicks={y.ticks(3).map((value) => ({ y: y(value), text: count(value, language) }))}
+      >
+        {outcomes.map((outcome, at) => (
+          <path
+            key={outcome}
+            class={`bars ${outcome}`}
+            d={barsPath(stage, y, windows, at)}
+            vector-effect="non-scaling-stroke"
+          />
+        ))}
+      </Frame>
+    </>
   );
 }
 
@@ -73,20 +83,4 @@ function barsPath(
     );
   }
   return bars.join('');
-}
-
-function Legend(): JSX.Element {
-  const names = outcomeNames[useLanguage()];
-  return (
-    <g transform={`translate(${plotWidth + 10} 8)`}>
-      {[...outcomes].reverse().map((outcome, at) => (
-        <g key={outcome} transform={`translate(0 ${at * 20})`}>
-          <rect class={`bars ${outcome}`} width={13} height={11} y={-1} />
-          <text class="tick" x={19} y={9}>
-            {names[outcome]}
-          </text>
-        </g>
-      ))}
-    </g>
-  );
 }

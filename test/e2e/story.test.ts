@@ -33,34 +33,12 @@ describe('a run of situations', () => {
     assert.doesNotMatch(read('report.html'), />named</);
     assert.ok((stdout + stderr).split('\n').length <= 50);
 
-    const { page, consoleMessages } = await open(read('report.html'), { link: '#overview' });
-    const stories = await page.locator('.stories td').allTextContents();
-    assert.equal(stories.length, ends.length);
+    const { page, consoleMessages } = await open(read('report.html'));
+    const stories = await page.locator('.turn-list li').allTextContents();
+    const absences = history.filter(({ f }) => f === 'absence');
+    assert.equal(stories.length, ends.length + absences.length);
     for (const story of stories) assert.ok(stderr.includes(`] ${story}\n`), story);
-
-    const names = page.locator('.situation-name:not(:empty)');
-    const bar = page.locator('.situation-bar').first();
-    const assertNamed = async () => {
-      const [name, time] = [await names.first().boundingBox(), await bar.boundingBox()];
-      assert.equal(await names.first().textContent(), 'leader in a minority');
-      const middle = name.x + name.width / 2;
-      assert.ok(
-        middle > time.x && middle < time.x + time.width && name.y < time.y,
-        JSON.stringify([name, time]),
-      );
-    };
-    await bar.scrollIntoViewIfNeeded();
-    await assertNamed();
-    assert.equal(await names.count(), ends.length);
-
-    // Zoom in on the first turn.
-    const { x, y, width } = (await bar.boundingBox())!;
-    await page.mouse.move(x - 20, y);
-    await page.mouse.down();
-    await page.mouse.move(x + width / 2, y);
-    await page.mouse.up();
-    await assertNamed();
-    assert.equal(await names.count(), 1);
+    assert.equal(await page.locator('#picture .turn').count(), stories.length);
     assert.deepEqual(consoleMessages, []);
   });
 });

@@ -54,6 +54,17 @@ describe('a page in a browser', () => {
       assert.deepEqual(consoleMessages, []);
     });
 
+    it('shows the whole run on a phone, in every plot and with every legend', async () => {
+      const { page } = await open(renderReport(small), { link: '#overview', width: 400 });
+      const parts = await page.locator('#picture .tracks>svg, .stacked, #stack canvas, .key span').all();
+      assert.ok(parts.length > 20);
+      for (const part of parts) {
+        const box = await part.boundingBox();
+        assert.ok(box && box.x >= 0 && box.x + box.width <= 400);
+      }
+      assert.equal(await drawnIn(page), 500);
+    });
+
     it('keeps the colours of its bars in high-contrast mode', async () => {
       const { page } = await open(renderReport(small));
       const fill = `getComputedStyle(document.querySelector('.bars.ok')).fill`;

@@ -8,7 +8,7 @@ import { progressWithoutFaults } from '../../reports/data/faultEffects.ts';
 import { viewOf } from '../../reports/data/view.ts';
 import { renderReport } from '../../reports/report.tsx';
 import { NodeStateView } from '../../reports/state/nodeState.tsx';
-import { leaderlessSpans, periodsOf } from '../../reports/state/roles.ts';
+import { leaderlessSpans, periodsOf } from '../../reports/behaviour/roles.ts';
 import { syntheticRun } from './syntheticRun.ts';
 
 function sample(
@@ -62,14 +62,11 @@ describe('the roles of the nodes', () => {
     assert.deepEqual(leaderless(states.filter(({ node }) => node === 'n1')), []);
   });
 
-  it('follow the timeline in the report of a pass', () => {
+  it('are in the header of a pass', () => {
     const run = syntheticRun({ seed: 1, operations: 60, seconds: 10, faults: false, staleRead: false });
-    const html = renderReport({ ...run, states });
-    assert.match(
-      html,
-      /<\/header><section id="overview"(?:(?!<section)[^])*<section id="nodes".*?<h2>Roles and terms<\/h2> <\/summary><p>A leader was seen in 2 terms\. There was no leader for about 1\.0 s/,
-    );
-    assert.match(html, /States are sampled/);
+    const [header] = /<header.*<\/header>/s.exec(renderReport({ ...run, states }))!;
+    assert.match(header, /aria-label="n2">.*<g class="leader"><title>leader, term 2 \(4\.000 s to/);
+    assert.match(header, /roles are sampled.*There was no leader for about 1\.0 s/);
     assert.doesNotMatch(renderReport(run), /id="nodes"/);
   });
 });

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { faults } from '../../harness/faults/index.ts';
-import { left } from '../../reports/plots/frame.tsx';
 import type { Op } from '../../harness/contract/event.ts';
 import { renderReport } from '../../reports/report.tsx';
 import { decoded, outlineOf, scriptsOf } from './outline.ts';
@@ -77,15 +76,18 @@ describe('the report of a run', () => {
     for (const [name, value] of [
       ['claim', 'linearizable and strict-serializable'],
       ['checked against', 'leader-terms'],
-      ['convergence time', '1,234 ms'],
-      ['lost writes', 'none'],
-      ['stale reads', '2 of 31'],
     ] as const)
       assert.ok(shown.includes(`<dt>${name}</dt><dd>${value}</dd>`), `${name}: ${shown}`);
+    const remarks = (run: typeof valid): string =>
+      /<ul class="remarks">([^]*?)<\/ul>/.exec(renderReport(run))?.[1] ?? '';
+    assert.match(
+      remarks({ ...valid, results: { ...results, figures } }),
+      /2 of 31 reads were stale.*converged 1,234 ms after the workload ended.*writes lost: none\./,
+    );
     const nothing = { convergedMs: null, lost: null, staleReads: null };
     assert.doesNotMatch(
-      facts({ ...valid, results: { ...results, figures: nothing } }),
-      /convergence|lost|stale/,
+      remarks({ ...valid, results: { ...results, figures: nothing } }),
+      /converge|lost|stale/,
     );
     const whyNot = { lost: 'no operation succeeded' };
     const unmeasured = {
@@ -95,7 +97,7 @@ describe('the report of a run', () => {
     };
     const run = { ...valid, results: unmeasured };
     assert.match(facts(run), /strict-serializable<small> violated<\/small>/);
-    assert.doesNotMatch(facts(run), /lost/);
+    assert.doesNotMatch(remarks(run), /lost/);
     assert.match(renderReport(run), /Not measured: lost writes \(no operation succeeded\)\./);
   });
 
@@ -107,6 +109,7 @@ describe('the report of a run', () => {
 
   it('has room for the name of every fault at the left of its plots', () => {
     const charWidth = 7.2; // of 12.5px
+    const left = Number(/\.stack\{[^}]*margin:0 8px 0 (\d+)px/.exec(renderReport(valid))?.[1]);
     for (const { name, plot } of faults) assert.ok(plot.label.length * charWidth + 8 <= left, name);
   });
 
@@ -167,15 +170,14 @@ describe('the report of a run', () => {
         ...valid,
         history: valid.history.map((op) => (isFailedCas(op) ? { ...op, error } : op)),
       });
-    const { fail } = valid.results.operations;
+    const cas = (html: string): string => /<th scope="row">cas<\/th>.*?<\/tr>/.exec(html)?.[0] ?? '';
     assert.ok(rejected > 0);
     for (const error of ['409 expected 1, found 2', 'cas returned false']) {
       const html = withError(error);
-      assert.ok(html.includes(`<b>${rejected}</b> cas found another value`));
-      assert.ok(html.includes(`<b>${fail - rejected}</b> failed`));
-      assert.match(html, /class="mark mismatch" d="M.*class="bars mismatch" d="M/);
+      assert.ok(cas(html).includes(`"refused">${rejected}</td><td data-name="failed">0<`));
+      assert.match(html, /A refusal is no failure.*class="mark mismatch" d="M.*class="bars mismatch" d="M/s);
     }
-    assert.ok(withError('421 n1 does not lead').includes(`<b>${fail}</b> failed`));
+    assert.ok(cas(withError('421 n1 does not lead')).includes(`"failed">${rejected}<`));
   });
 
   it('opens the timeline right under a pass, and leaves it folded under a violation', () => {

@@ -144,10 +144,9 @@ describe('the report of a shrunk failure', () => {
   it('fits every node on a phone, and has no plots of statistics', async () => {
     const { page } = await opened(run);
     await page.setViewportSize({ width: 390, height: 800 });
-    await page.click('#nodes h2');
     const heads = await page.locator('#story .heads b').all();
     assert.equal(heads.length, 1 + run.config.nodes);
-    for (const part of [...heads, ...(await page.locator('nav a:visible, #nodes .tracks').all())]) {
+    for (const part of [...heads, ...(await page.locator('nav a:visible, #picture .tracks').all())]) {
       const box = await part.boundingBox();
       assert.ok(box && box.x >= 0 && box.x + box.width <= 390);
     }

@@ -2,9 +2,8 @@
  * Renders the live view of a run as lines of text. Pure, so it can be tested without a terminal. Text from nodes is
  * sanitised first, because it may contain terminal escapes.
  */
-import { duration, milliseconds } from '../../../reports/data/format.ts';
+import { milliseconds } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
-import type { Absence } from '../../contract/absence.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Language } from '../../contract/language.ts';
 import type { RunView } from '../../contract/runView.ts';
@@ -88,14 +87,6 @@ export function leaderText({ leader, term }: Pick<RunView, 'leader' | 'term'>, l
   const words = jepsenWords[language];
   if (leader === null) return words.noLeader;
   return `${words.leader} ${visible(leader, 40)}${term === null ? '' : ` (${words.term} ${term})`}`;
-}
-
-/** What the other nodes did while one was away. */
-export function absenceText({ node, awayMs, servedMs, isUnasked }: Absence, language: Language): string {
-  const { served, unserved, unasked } = jepsenWords[language];
-  const time = duration((servedMs ?? awayMs) * 1e6, language);
-  if (servedMs !== null) return served(visible(node, 40), time);
-  return (isUnasked ? unasked : unserved)(visible(node, 40), time);
 }
 
 /** `[  12.3 s] `, the time since the start of the run. */

@@ -21,13 +21,13 @@ import { isOfAbsences } from '../../faults/heldFault.ts';
 import { isOfSituation } from '../../faults/situationEntries.ts';
 import { situationTitle } from '../../../reports/data/situations.ts';
 import { visible } from '../../../reports/data/text.ts';
+import { absenceText } from '../../../reports/data/absences.ts';
 import { turnsOf } from '../../../reports/data/turns.ts';
 import { languages } from '../../../reports/story/languages.ts';
 import { rolesOf, withOwnNames } from '../../../reports/story/names.ts';
 import { fieldsOf } from '../../base/json.ts';
 import { canRepaint, columnsOf, fitted } from '../terminal.ts';
 import {
-  absenceText,
   leaderText,
   progressText,
   renderLive,

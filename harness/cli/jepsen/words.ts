@@ -11,11 +11,6 @@ const english = {
   left: (time: string): string => `${time} left`,
   limitReached: 'time limit reached',
   takingEachNode: 'now taking each node away',
-  served: (node: string, time: string): string =>
-    `without ${node}, the others accepted a write after ${time}`,
-  unserved: (node: string, time: string): string => `without ${node}, no write was accepted in ${time}`,
-  unasked: (node: string, time: string): string =>
-    `${node} was away for ${time}. Clients write only there, so the others got no write`,
   open: 'open',
   noLatency: 'no latency yet',
   leader: 'leader',
@@ -55,10 +50,6 @@ export const jepsenWords: ByLanguage<typeof english> = {
     left: (time) => `quedan ${time}`,
     limitReached: 'tiempo cumplido',
     takingEachNode: 'ahora se aparta cada nodo',
-    served: (node, time) => `sin ${node}, los demás aceptaron una escritura tras ${time}`,
-    unserved: (node, time) => `sin ${node}, no se aceptó ninguna escritura en ${time}`,
-    unasked: (node, time) =>
-      `${node} estuvo apartado ${time}. Los clientes solo escriben en él, así que los demás no recibieron escrituras`,
     open: 'en curso',
     noLatency: 'aún sin latencia',
     leader: 'líder',

@@ -81,7 +81,7 @@ function longestOutageMs(operations: ReturnType<typeof operationsIn>, medianNs: 
       longest = Math.max(longest, to - from);
     }
   }
-  return longest >= Math.max(100e6, 5 * medianNs) ? longest / 1e6 : undefined;
+  return longest >= Math.max(250e6, 5 * medianNs) ? longest / 1e6 : undefined;
 }
 
 function spansOf(events: Events, fault: string) {
@@ -99,7 +99,7 @@ function agreedNs(events: Events): number {
   const heal = events.findLast(({ f }) => f === 'heal').index;
   const reads = operationsIn(events)
     .filter(({ f, outcome, first }) => f === 'read' && outcome === 'ok' && first > heal)
-    .map(({ last }) => events[last])
+    .map(({ last }) => events[last]!)
     .sort((a, b) => a.index - b.index);
   const timesNs = [...new Set(reads.map(({ key }) => key))].flatMap((key) => {
     const own = reads.filter((read) => read.key === key);
@@ -166,6 +166,7 @@ describe('the figures of a run folder', () => {
     };
     assert.equal(moments[convergedSince], Math.max(...Object.values(moments)));
     assertNear(convergedMs, (agreedNs(events) - moments[convergedSince]) / 1e6, 0.5);
+    assertNear(results.figures?.convergedAtMs, agreedNs(events) / 1e6, 0.5);
     seen.add(convergedSince);
   }
 
@@ -184,7 +185,7 @@ describe('the figures of a run folder', () => {
       const pause = spansOf(events, 'pause').find(
         ({ nodes, from }) => nodes.includes(node) && from >= sinceNs && from < atNs,
       );
-      const [, paused] = /kept it paused for ([\d.]+) s/.exec(story) ?? [];
+      const [, paused] = /was paused for ([\d.]+) s/.exec(story) ?? [];
       assertNear(paused && Number(paused), pause && (pause.to - pause.from) / 1e9, 0.051);
       seen.add(pause === undefined ? 'takeover' : 'paused successor');
     }

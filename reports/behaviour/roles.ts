@@ -1,13 +1,8 @@
 /** Turns the nodes' states into periods with one role and term, and finds the time without a leader. */
 import type { NodeState, RaftState } from '../../harness/contract/trace.ts';
-import { forNode } from '../../harness/faults/intervals.ts';
+import { forNode, type Span } from '../../harness/faults/intervals.ts';
 import type { Band } from '../data/bands.ts';
 import { hits, isCrash } from '../story/relevantFault.ts';
-
-export interface Span {
-  readonly fromNs: number;
-  readonly toNs: number;
-}
 
 export interface Period extends Span {
   /** `running` if the node reports a term but no role. */

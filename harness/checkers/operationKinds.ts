@@ -2,14 +2,18 @@
 import { nsPerMs, type Op, type Process } from '../contract/event.ts';
 import { wasRefused } from '../contract/operationError.ts';
 import type { KindReport } from '../contract/results.ts';
-import type { Span } from '../faults/intervals.ts';
 
 const errorsMax = 3;
 /** If no client tries a kind of operation for longer, nothing is known about that time, and an outage ends before it. */
 const idleMaxNs = 1e9;
 /** A time without service is an outage if it lasts this long, and several times as long as the median operation. */
-const outageMinNs = 100e6;
+export const outageMinNs = 250e6;
 const outageMinMedians = 5;
+
+interface Span {
+  readonly fromNs: number;
+  readonly toNs: number;
+}
 
 export interface KindService {
   readonly report: KindReport;

@@ -1,0 +1,35 @@
+/** What the other nodes did while one was taken away. */
+import type { Absence } from '../../harness/contract/absence.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { duration } from './format.ts';
+import { visible } from './text.ts';
+
+const english = {
+  title: (node: string): string => `without ${node}`,
+  served: (time: string): string => `the others accepted a write after ${time}`,
+  unserved: (time: string): string => `no write was accepted in ${time}`,
+  unasked: (time: string): string => `the others got no write in ${time}, because clients write only there`,
+};
+
+const texts: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    title: (node) => `sin ${node}`,
+    served: (time) => `los demás aceptaron una escritura tras ${time}`,
+    unserved: (time) => `no se aceptó ninguna escritura en ${time}`,
+    unasked: (time) =>
+      `los demás no recibieron escrituras en ${time}, porque los clientes solo escriben en él`,
+  },
+};
+
+export function absenceTitle(node: string, language: Language): string {
+  return texts[language].title(visible(node, 40));
+}
+
+/** One line, which begins with the title. */
+export function absenceText({ node, awayMs, servedMs, isUnasked }: Absence, language: Language): string {
+  const { served, unserved, unasked } = texts[language];
+  const otherwise = isUnasked ? unasked : unserved;
+  const time = duration((servedMs ?? awayMs) * 1e6, language);
+  return `${absenceTitle(node, language)}, ${(servedMs === null ? otherwise : served)(time)}`;
+}
