@@ -23,6 +23,7 @@ const kindsMax = 6;
 const resolution = 1 / 100;
 /** A smaller drift is normal between any two reads, and must not fill its track. */
 const driftScaleMin = 20;
+const labelledRoles: readonly Period['role'][] = ['leader', 'down', 'paused'];
 
 interface PictureProps {
   readonly view: HistoryView;
@@ -120,8 +121,16 @@ function NodeTrack({
       {lane.periods.map((period) => {
         const { role, term } = period;
         const title = term === undefined ? words[role] : `${words[role]}, ${words.term} ${term}`;
-        const labels = isLabelled(period, lane) ? [title, words[role]] : [];
-        return <Bar key={period.fromNs} span={period} {...{ endNs, title, labels }} kind={role} />;
+        const labels = labelledRoles.includes(role) ? [title, words[role]] : [];
+        return (
+          <Bar
+            key={period.fromNs}
+            span={period}
+            {...{ endNs, title, labels }}
+            kind={role}
+            room={roomIn(period, lane)}
+          />
+        );
       })}
       {bars(lane.led, 'leader', words.seenLeading)}
       {drift?.byNode
@@ -141,11 +150,14 @@ function NodeTrack({
   );
 }
 
-/** A label in the middle of a period would be unreadable under the hatching of a partition. */
-function isLabelled({ role, fromNs, toNs }: Period, { cutOff }: Lane): boolean {
-  const marginNs = (toNs - fromNs) / 4;
-  const isHatched = cutOff.some((cut) => cut.fromNs < toNs - marginNs && cut.toNs > fromNs + marginNs);
-  return !isHatched && (role === 'leader' || role === 'down' || role === 'paused');
+/** The longest part of a period without the hatching of a partition, under which a label would be unreadable. */
+function roomIn({ fromNs, toNs }: Span, { cutOff }: Lane): Span {
+  const cuts = cutOff.filter((cut) => cut.fromNs < toNs && cut.toNs > fromNs);
+  const parts = [fromNs, ...cuts.map((cut) => cut.toNs)].map((startNs, at) => ({
+    fromNs: startNs,
+    toNs: cuts[at]?.fromNs ?? toNs,
+  }));
+  return parts.reduce((one, other) => (other.toNs - other.fromNs > one.toNs - one.fromNs ? other : one));
 }
 
 function ServiceTrack({

@@ -54,7 +54,10 @@ export function KindTable({ rows, isTimed }: TableProps): JSX.Element {
               <td class="errors">
                 {row.errors.slice(0, errorsMax).map(({ error, count: times }) => (
                   <span key={error}>
-                    {count(times, language)} × <code>{visible(errorText(error, language), 120)}</code>{' '}
+                    {count(times, language)}×{' '}
+                    <q>
+                      <code>{visible(errorText(error, language), 120)}</code>
+                    </q>{' '}
                   </span>
                 ))}
               </td>

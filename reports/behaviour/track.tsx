@@ -38,18 +38,22 @@ interface BarProps {
   readonly title: string;
   /** Longest first. */
   readonly labels?: readonly string[];
+  /** Where the label may be. Default: anywhere on the bar. */
+  readonly room?: Span;
   /** How much of the track's height it fills, from the bottom. */
   readonly share?: number;
 }
 
 export function Bar({
-  span: { fromNs, toNs },
+  span,
   endNs,
   kind,
   title,
   labels = [],
+  room = span,
   share = 1,
 }: BarProps): JSX.Element {
+  const { fromNs, toNs } = span;
   const language = useLanguage();
   const length = (toNs - fromNs) / endNs;
   const until = toNs > fromNs ? ` ${behaviourWords[language].to} ${atSeconds(toNs, language)}` : '';
@@ -63,10 +67,12 @@ export function Bar({
         height={`${round(100 * share)}%`}
       />
       {Object.entries(trackWidths).map(([screen, width]) => {
-        const label = labels.find((text) => text.length * characterWidth + 2 <= length * width);
+        const label = labels.find(
+          (text) => text.length * characterWidth + 2 <= (width * (room.toNs - room.fromNs)) / endNs,
+        );
         return (
           label && (
-            <text key={screen} class={screen} x={percentOf((fromNs + toNs) / 2, endNs)} y="50%">
+            <text key={screen} class={screen} x={percentOf((room.fromNs + room.toNs) / 2, endNs)} y="50%">
               {label}
             </text>
           )

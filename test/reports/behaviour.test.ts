@@ -71,7 +71,7 @@ describe('the header of a pass', () => {
     const entries = [
       { id: 0, fault: 'kill', atMs: 1000, durationMs: 3000, params: { nodes: ['n3'] }, seed: '' },
     ];
-    const settings = { model: 'quorum', set: ['r=1', 'w=3'], entries, timeLimit: 6 };
+    const settings = { model: 'quorum', set: ['r=1', 'w=3', 'readRepair=off'], entries, timeLimit: 6 };
     const header = headerOf(played(settings));
     assert.match(trackOf(header, 'write'), /outage: 3(\.0\d)? s/);
     assert.doesNotMatch(trackOf(header, 'read'), /class="outage"/);
