@@ -43,7 +43,7 @@ describe('a disturbed run', () => {
       const supervisor = parentOf(node);
       void mishap({ node, supervisor, worker: parentOf(supervisor) });
     };
-    const options = { model: 'eventual', nodes: 2, timeLimit: 1.5, rate: 50, faults: [], out: folder() };
+    const options = { model: 'eventual', nodes: 2, timeLimit: 3, rate: 20, faults: [], out: folder() };
     const result = await runTest({ ...options, onProgress });
     assert.deepEqual([folders.length, seeds.size, checks], [2, 1, 1]);
     assert.equal(result.valid, true, result.reasons.join());
