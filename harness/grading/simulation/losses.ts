@@ -31,7 +31,7 @@ export function lossIn(error: unknown): Phrase | undefined {
 /** The guests report these as features that they do not support, or as a failed start. */
 function lossBehind(part: Message): Phrase | undefined {
   const { code, args } = part;
-  if (code === 'host-ended') return message('loss.host-ended');
+  if (code === 'host-ended' || code === 'ended-from-outside') return message('loss.host-ended');
   if (code === 'host-over-limit')
     return message('loss.host-stopped', { exceeded: args['exceeded'] as Phrase });
   // Only a signal that would stop a process, or reach the node's parent, is refused.

@@ -1,6 +1,6 @@
 /** What a grading makes of runs that were suspended, or lost a process. */
 import assert from 'node:assert/strict';
-import type { Disturbance } from '../../../../harness/contract/disturbance.ts';
+import { Disturbed, type Disturbance } from '../../../../harness/contract/disturbance.ts';
 import { ProgramError } from '../../../../harness/contract/exit.ts';
 import { textIn, type ItemGrade, type Rubric } from '../../../../harness/contract/grading.ts';
 import { message, phrase, withCoded, type Phrase } from '../../../../harness/contract/messages/index.ts';
@@ -134,13 +134,12 @@ describe('a simulation that loses a process', () => {
     return { ...stale(task), ...findingOf(seedPlan({}, task.seed), { ...runs.correct, failure }) };
   };
   const killedBuild = { ending: { kind: 'exit', code: 137 }, output: '' } as const;
-  const lostWorker = throwing(new WorkerLost('a worker exited with SIGKILL'));
+  const lostWorker = throwing(new WorkerLost('a worker exited with SIGABRT'));
   const losses: Readonly<Record<string, Simulate>> = {
     'a worker': lostWorker,
     'a worker whose memory the program fills': throwing(new WorkerLost('', 'watchdog: out-of-memory n1\n')),
     'a host': refusing(message('host-ended')),
     'a host that stopped': refusing(message('host-over-limit', { exceeded: 'not responding for 51 s' })),
-    'a node': killedNode,
     'a node that stops itself': refusing(message('system-call', { call: 'kill (SIGSTOP)' })),
     'a build': throwing(new ProgramError({ kind: 'build', explanation: 'killed', failure: killedBuild })),
   };
@@ -160,6 +159,15 @@ describe('a simulation that loses a process', () => {
       assert.deepEqual(grades.map(lineOf), ['durable withheld, sim disturbed']);
       assert.deepEqual(grades[0]!.cause, { kind: 'disturbance' });
     });
+
+  it('is withheld at once if the pool has made the second attempt, or a node kills itself', async () => {
+    const lostTwice = throwing(new Disturbed([{ kind: 'worker-killed', signal: 'SIGKILL' }]));
+    for (const loss of [lostTwice, killedNode]) {
+      const grades = await gradeAfterOne(loss, stale);
+      assert.deepEqual(grades.map(lineOf), ['durable withheld, sim disturbed']);
+      assert.match(textIn(grades[0]!.why!, 'en'), /SIGKILL/);
+    }
+  });
 
   it('is left to real processes only by a refusal that repeats', async () => {
     const refused = refusing('this program in isolation (the Python fork server has died)');
