@@ -82,7 +82,7 @@ async function storeAndShrink(
     storeSeed(failure, 'shrunk', workers, options).catch(
       warn(message('seed-not-shrunk', { seed: failure.seed }), options),
     );
-  // A directed test has nothing to remove.
+  // A directed test is shrunk in a few runs.
   if (workers.campaign.test !== undefined) return shrink();
   // The smaller run may fit where this one does not. Otherwise it reports the error.
   const whole = await storeSeed(failure, 'unshrunk', workers, options).catch(() => undefined);

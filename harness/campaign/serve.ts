@@ -18,6 +18,7 @@ import {
   type Scenario,
 } from './trials/scenario.ts';
 import { shrink, shrinkHurried, type Attempt, type ShrinkBudget } from './trials/shrink.ts';
+import { shrinkTest, type PlayedTest } from './trials/shrinkTest.ts';
 import { signatureOf } from './trials/signature.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import { Trace } from '../simulator/trace.ts';
@@ -74,6 +75,9 @@ export interface ServedTrial extends Trial {
 
 /** Limits on one shrink, which keep it under about a minute. */
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
+
+/** A directed test has few keys, and mostly fails at the first attempt, without any of the others. */
+const testAttemptsMax = 16;
 
 /** The start of a cluster of real servers would use up the steps in a few attempts, so they get this many in any case. */
 const serverAttemptsMin = 60;
@@ -261,13 +265,33 @@ export async function shrinkRun<Model extends System>(
       ? epilogueOf(plan)
       : isStall && !isScripted(plan) && { demandsProgress: true }),
   };
-  if (campaign.test !== undefined && plan.actions === undefined) return scripted;
+  if (campaign.test !== undefined && plan.actions === undefined)
+    return shrinkDirected(
+      subject,
+      scripted,
+      { plan, simulated: original },
+      Math.min(budget.attempts, testAttemptsMax),
+    );
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
   const reproduces = scripted.operations === null || (await attempt(scripted)).hasFailed;
   const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
   const { history, failure } = original;
   const failing = { scenario, history, failedNs: failure?.timeNs, failedNode: failure?.node };
   return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);
+}
+
+/** The same, for a directed test. */
+export function shrinkDirected<Model extends System>(
+  subject: SimSubject<Model>,
+  whole: Scenario,
+  original: PlayedTest,
+  attemptsMax: number,
+): Promise<Scenario> {
+  const play = (scenario: Scenario): Promise<PlayedTest | undefined> => {
+    const plan = planScenario(subject.campaign, scenario);
+    return unlessRefused(async () => ({ plan, simulated: await subject.simulate(plan) }));
+  };
+  return shrinkTest(whole, original, play, attemptsMax);
 }
 
 /** Whether what is wrong with a seed happened while it waited for nodes to catch up, or played edge cases. */

@@ -79,11 +79,15 @@ export function explanationLines(
   const { what, invariant } = explanation;
   const sentences = invariant === undefined ? [what] : [what, invariant];
   const lines = sentences.flatMap((text) => text.split('\n')).map((line) => `  ${line}`);
-  return [...lines, ...rowsOf(explanation).map(rowLine)];
+  return [...lines, ...rowsOf(explanation).flatMap(rowLines)];
 }
 
-function rowLine({ label, text }: Row): string {
-  return `  ${label}: ${text}.`;
+/** A row with several lines is a list. */
+function rowLines({ label, text }: Row): readonly string[] {
+  const [first, ...items] = text.split('\n');
+  return items.length === 0
+    ? [`  ${label}: ${first}.`]
+    : [`  ${label}: ${first}`, ...items.map((item) => `    ${item}`)];
 }
 
 function violationLines(
@@ -100,7 +104,7 @@ function violationLines(
   const undoneBytes = results.faults['disk']?.undoneBytes;
   return [
     ...(explanation ? explanationLines(explanation) : reasons.map((reason) => `  ${reason}`)),
-    ...(explanation === undefined && situation !== undefined ? [rowLine(situation)] : []),
+    ...(explanation === undefined && situation !== undefined ? rowLines(situation) : []),
     '',
     ...(others > 0 ? [`  ${words.moreViolations(others)}`] : []),
     ...(explanation && also.length > 0 ? [`  ${words.alsoViolated}: ${also.join(', ')}`] : []),

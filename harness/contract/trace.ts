@@ -26,6 +26,8 @@ export interface StorageLimits {
 
 export interface SimTrace {
   readonly messages: readonly MessageRecord[];
+  /** The first of the history's requests, in the order of their responses. */
+  readonly requests?: readonly ClientRequest[];
   readonly logs: readonly NodeLog[];
   /** Empty for a program that does not serve its state. */
   readonly states: readonly NodeState[];
@@ -36,6 +38,15 @@ export interface SimTrace {
   readonly startUp?: StartUpTimes;
   /** By node: its data folder at the end of the run. Only for a user's program. */
   readonly data?: Readonly<Record<string, DataCopy>>;
+}
+
+/** The bodies of a client's request and of its response, where they are JSON. */
+export interface ClientRequest {
+  readonly process: number;
+  readonly sentNs: number;
+  readonly endNs: number;
+  readonly body?: Json | undefined;
+  readonly response?: Json | undefined;
 }
 
 /** The moment at which a node's process was started again. */

@@ -8,6 +8,7 @@ import type { RunSettings } from '../contract/runOptions.ts';
 import { nodesMinDefault } from '../directed/directedTest.ts';
 import { namedTests, withExpectations, faultsIn, type DirectedTest } from '../directed/index.ts';
 import { neededOptions } from '../directed/applicable.ts';
+import { withoutSteps } from '../directed/omissions.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { flagArgs } from '../text/flags.ts';
@@ -24,6 +25,7 @@ export function planDirected<Model extends System>(
   target: SystemUnderTest<Model>,
   name: string,
   runtime?: RuntimeAbilities,
+  omittedSteps?: readonly number[],
 ): Plan<Model> {
   const { settings, baseModel } = target;
   if (name === 'all')
@@ -33,7 +35,7 @@ export function planDirected<Model extends System>(
     if (flag !== undefined) throw new UsageError(message('function.needs-no-flag', { flag }));
     return planRun(target, { ...settings, test: name }, runtime);
   }
-  const test = choose('directed test', namedTests, name);
+  const test = withoutSteps(choose('directed test', namedTests, name), omittedSteps);
   const level = test.level === 'none' ? undefined : test.level;
   const { nodesMin = nodesMinDefault } = test;
   const directed: PlanSettings = {
@@ -53,7 +55,7 @@ export function planDirected<Model extends System>(
   const { nodes, options } = plan.config;
   if (plan.model.hasSpecialQuorums?.(options)) throw new UsageError(message('test-needs-plain-quorums'));
   if (nodes < nodesMin) throw new UsageError(message('test-needs-nodes', { name, nodesMin, nodes }));
-  return { ...plan, workload: withExpectations(plan.workload, test) };
+  return { ...plan, workload: withExpectations(plan.workload, test), ...(omittedSteps && { omittedSteps }) };
 }
 
 function withRequiredOptions(test: DirectedTest, settings: RunSettings, model: System): readonly string[] {

@@ -2,6 +2,7 @@
 import { hookedFault } from '../contract/memberHooks.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
+import { withoutSteps } from '../directed/omissions.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
 import { absencesMaxMs } from '../run/absences/absences.ts';
 import { holdMaxMs } from '../run/leader/failoverHold.ts';
@@ -54,5 +55,7 @@ export function runnerOf(
   if (plan.scripted !== undefined) return plan.scripted(options);
   if (plan.script !== undefined) return roundsRun(plan.script, options);
   const test = directedTestNamed(config.test ?? '');
-  return test === undefined ? new Runner(options) : directedRun(test, options);
+  return test === undefined
+    ? new Runner(options)
+    : directedRun(withoutSteps(test, plan.omittedSteps), options);
 }

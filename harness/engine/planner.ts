@@ -50,6 +50,8 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
   /** As in `RunnerOptions`. */
   readonly awaitsCatchUp?: boolean | undefined;
   readonly asksEdgeCases?: boolean | undefined;
+  /** The indexes of the steps of its directed test that are not played. */
+  readonly omittedSteps?: readonly number[] | undefined;
   /** Set if rounds drive the run, instead of the schedule. */
   readonly script?: RoundsScript;
   /** Builds a run that some other script drives. */

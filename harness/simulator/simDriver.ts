@@ -6,10 +6,13 @@ import type { Command, Report, Run } from '../contract/runtime.ts';
 import { assertNever } from '../base/assert.ts';
 import { MessageGate } from './messageGate.ts';
 import type { Scheduler } from './scheduler.ts';
+import type { Trace } from './trace.ts';
 import type { VirtualCluster } from './virtualCluster.ts';
 
 export class SimDriver {
   readonly history: Op[] = [];
+  /** Receives the requests of the history's clients. */
+  trace: Pick<Trace, 'request'> | undefined;
   private readonly run: Run;
   private readonly cluster: VirtualCluster;
   private readonly scheduler: Scheduler;
@@ -63,13 +66,8 @@ export class SimDriver {
         this.history.push(command.op);
         this.onRecord(command.op);
         return;
-      case 'send': {
-        const { id } = command;
-        this.cluster.ask(command.node, command.request, command.timeoutMs, (outcome) => {
-          this.report({ kind: 'outcome', id, outcome });
-        });
-        return;
-      }
+      case 'send':
+        return this.send(command);
       case 'perform': {
         const { id } = command;
         this.cluster.perform(
@@ -105,6 +103,17 @@ export class SimDriver {
       default:
         assertNever(command);
     }
+  }
+
+  private send({ id, node, request, timeoutMs, process }: Extract<Command, { kind: 'send' }>): void {
+    const sentNs = this.nowNs;
+    this.cluster.ask(node, request, timeoutMs, (outcome) => {
+      if (process !== undefined && this.trace !== undefined) {
+        const response = outcome.kind === 'answer' ? outcome.body : undefined;
+        this.trace.request({ process, sentNs, endNs: this.nowNs, body: request.body, response });
+      }
+      this.report({ kind: 'outcome', id, outcome });
+    });
   }
 
   private setBreakpoint(breakpoint: Breakpoint | null): void {

@@ -132,6 +132,7 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
     this.driver = new SimDriver(run, this.cluster, this.scheduler, (op) => {
       if (isUnmonitored !== true) this.hash.value(op, 4);
     });
+    this.driver.trace = trace;
     trace?.attach(this.scheduler, this.driver);
     this.driver.start(setup.hostFunction?.(this));
   }

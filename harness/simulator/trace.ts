@@ -7,6 +7,7 @@ import {
   outputBytesMax,
   traceEntriesMax,
   truncationNotice,
+  type ClientRequest,
   type NodeLog,
   type NodeState,
   type Restart,
@@ -18,6 +19,9 @@ import type { Scheduler } from './scheduler.ts';
 import { SourceRecorder } from './sourceTrace.ts';
 
 const encoder = new TextEncoder();
+/** Only the steps of a directed test are shown with their bodies. */
+const requestsMax = 2000;
+const requestLengthMax = 2000;
 
 export class Trace {
   readonly source: SourceRecorder = new SourceRecorder(
@@ -28,6 +32,7 @@ export class Trace {
   readonly limits: StorageLimits | undefined;
   private data: SimTrace['data'];
   private readonly messages: MessageRecord[] = [];
+  private readonly requests: ClientRequest[] = [];
   private readonly logs: NodeLog[] = [];
   private readonly states: NodeState[] = [];
   private readonly restarts: Restart[] = [];
@@ -56,7 +61,7 @@ export class Trace {
 
   recorded(): SimTrace {
     const source = this.source.recorded();
-    const { messages, logs, states, restarts, data } = this;
+    const { messages, requests, logs, states, restarts, data } = this;
     const startUp: Record<keyof StartUpTimes, Record<number, number>> = {
       arrivals: {},
       sendings: {},
@@ -67,6 +72,7 @@ export class Trace {
     for (const [list, index, atUs] of this.early) startUp[list][index] = atUs * 1000 - this.startUpNs;
     return {
       messages,
+      requests,
       logs,
       states,
       startUp,
@@ -99,6 +105,12 @@ export class Trace {
       message,
       ...(label && { label }),
     });
+  }
+
+  request(request: ClientRequest): void {
+    if (this.requests.length === requestsMax) return;
+    const text = JSON.stringify(request);
+    if (text.length <= requestLengthMax) this.requests.push(JSON.parse(text) as ClientRequest);
   }
 
   state(node: string, status: unknown): void {

@@ -38,7 +38,9 @@ export interface CheckedHistory extends Pick<HistoryData, 'operations' | 'bands'
   readonly results: Checked & Pick<HistoryResults, 'isRecorded'>;
   readonly config?: RunConfig | undefined;
   readonly messages?: FindMessages | undefined;
-  readonly trace?: (Pick<SimTrace, 'messages'> & Partial<Pick<SimTrace, 'states' | 'logs'>>) | undefined;
+  readonly trace?:
+    | (Pick<SimTrace, 'messages' | 'requests'> & Partial<Pick<SimTrace, 'states' | 'logs'>>)
+    | undefined;
   /** The sampled states of a real run. */
   readonly states?: readonly NodeState[] | undefined;
 }

@@ -2,10 +2,12 @@
 import type { JSX } from 'preact';
 import { rowsOf, type Explanation, type Row } from '../../harness/contract/explanation.ts';
 import { rowLengthMax, visible } from '../data/text.ts';
-import { languages } from '../story/languages.ts';
+import { testRowOf, type TestRow } from '../story/testRow.ts';
 
 /** More steps than this are hard to follow in a sentence. */
 const inlineStepsMax = 8;
+/** A longer list would push the cause and the fix off the screen, so it is folded. */
+const openStepsMax = 24;
 
 export function Advice({
   explanation,
@@ -22,31 +24,30 @@ export function Advice({
   );
 }
 
-export function AdviceRow({ label, text }: Row): JSX.Element {
-  const [lead, ...steps] = splitAtSteps({ label, text: visible(text, rowLengthMax) });
+export function AdviceRow(row: Row): JSX.Element {
+  const { label, text } = row;
+  const parts = testRowOf(row);
+  const isList = parts !== undefined && (parts.steps.length > inlineStepsMax || text.includes('\n'));
   return (
     <div>
       <dt>{label}</dt>
-      <dd>
-        {lead}
-        {steps.length > 0 && (
-          <ol>
-            {steps.map((step, at) => (
-              <li key={at}>{step}</li>
-            ))}
-          </ol>
-        )}
-      </dd>
+      <dd>{isList ? <TestSteps {...parts} /> : visible(text, rowLengthMax)}</dd>
     </div>
   );
 }
 
-/** Takes a long test's steps out of its sentence, which is all that a gradebook stores. Any other row stays whole. */
-function splitAtSteps({ label, text }: Row): readonly [lead: string, ...steps: string[]] {
-  const sentences = Object.values(languages).find(({ labels }) => labels.test === label);
-  const heading = sentences && `${sentences.labels.steps}: `;
-  if (heading === undefined || !text.includes(heading)) return [text];
-  const start = text.indexOf(heading) + heading.length;
-  const steps = text.slice(start).split('; ');
-  return steps.length > inlineStepsMax ? [text.slice(0, start), ...steps] : [text];
+function TestSteps({ test, heading, steps }: TestRow): JSX.Element {
+  return (
+    <>
+      {`${visible(test, rowLengthMax)}.`}
+      <details open={steps.length <= openStepsMax}>
+        <summary>{`${heading} ${steps.length}`}</summary>
+        <ol>
+          {steps.map((step, at) => (
+            <li key={at}>{visible(step, rowLengthMax)}</li>
+          ))}
+        </ol>
+      </details>
+    </>
+  );
 }

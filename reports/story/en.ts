@@ -10,6 +10,7 @@ import type { Clause } from './clauses.ts';
 import { awaitedBy, levelOf, reasonOf } from './expectation.ts';
 import { isLongList, isRead, observationOf } from './observations.ts';
 import type { Described, FaultSentence, Sentences } from './sentences.ts';
+import { stepList } from './stepList.ts';
 import type { TestStep } from './steps.ts';
 import type { Divergence, Observation, StaleRead, WrongOutcome, WrongSum } from './witness.ts';
 
@@ -169,6 +170,7 @@ function lostUpdate({ key, lost, by }: LostUpdate): string {
 }
 
 function step(each: TestStep): string {
+  if (each.kind === 'message') return `${each.from} → ${each.to}: ${each.content}`;
   if (each.kind === 'omitted') return plural(each.count, 'more step');
   if (each.kind === 'wait') return `wait ${duration(each.ms)}`;
   if (each.kind === 'operation') {
@@ -228,7 +230,7 @@ export const en: Sentences = {
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
-    `${name}${mistake === undefined ? '' : ` looks for a program that ${mistake}`}${steps.length === 0 ? '' : `. ${en.labels.steps}: ${steps.map(step).join('; ')}`}`,
+    `${name}${mistake === undefined ? '' : ` looks for a program that ${mistake}`}${steps.length === 0 ? '' : `. ${en.labels.steps}:${stepList(steps, step, ['sent', 'got'])}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `The test counts the messages that ${node} ${direction === 'sent' ? 'sends to' : 'receives from'} other nodes during the ${f}, and starts the fault after one of them. The ${f} was interrupted after ${node} had ${direction} message number ${count} (${isResponse ? 'the response to ' : ''}${name}, ${direction === 'sent' ? 'to' : 'from'} ${peer})`,
   faults: {

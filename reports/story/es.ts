@@ -11,6 +11,7 @@ import type { Clause } from './clauses.ts';
 import { awaitedBy, levelOf, reasonOf } from './expectation.ts';
 import { isLongList, isRead, observationOf } from './observations.ts';
 import type { Described, FaultSentence, Sentences, WitnessName } from './sentences.ts';
+import { stepList } from './stepList.ts';
 import type { TestStep } from './steps.ts';
 import type { Divergence, Observation, OtherWitness, StaleRead, WrongOutcome, WrongSum } from './witness.ts';
 
@@ -211,6 +212,7 @@ function lostUpdate({ key, lost, by }: LostUpdate): string {
 }
 
 function step(each: TestStep): string {
+  if (each.kind === 'message') return `${each.from} → ${each.to}: ${each.content}`;
   if (each.kind === 'omitted') return `${each.count} pasos más`;
   if (each.kind === 'wait') return `esperar ${duration(each.ms)}`;
   if (each.kind === 'operation') {
@@ -270,7 +272,7 @@ export const es: Sentences = {
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
-    `${name}${mistake === undefined ? '' : ` busca un programa que ${mistake}`}${steps.length === 0 ? '' : `. ${es.labels.steps}: ${steps.map(step).join('; ')}`}`,
+    `${name}${mistake === undefined ? '' : ` busca un programa que ${mistake}`}${steps.length === 0 ? '' : `. ${es.labels.steps}:${stepList(steps, step, ['envió', 'recibió'])}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `La prueba cuenta los mensajes que ${node} ${direction === 'sent' ? 'envía a' : 'recibe de'} otros nodos durante la operación, y provoca el fallo tras uno de ellos. La ${f === 'read' ? 'lectura' : 'escritura'} se interrumpió después de que ${node} ${direction === 'sent' ? 'enviara' : 'recibiera'} su mensaje ${count} (${isResponse ? 'la respuesta a ' : ''}${name}, ${direction === 'sent' ? 'a' : 'de'} ${peer})`,
   faults: {

@@ -159,7 +159,7 @@ function explainViolation(
       label: labels.test,
       text: sentences.test(
         test,
-        stepsTo(diagnosis.witness, run),
+        stepsTo(diagnosis.witness, run, run.trace),
         run.mistake && phraseIn(run.mistake, language),
       ),
     });

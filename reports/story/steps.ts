@@ -3,10 +3,12 @@ import { visible, visibleJson } from '../data/text.ts';
 import type { Band } from '../data/bands.ts';
 import type { HistoryData, TimedOperation } from '../data/view.ts';
 import { isRead, observationOf } from './observations.ts';
+import { bodiesOf, messageSteps, type Bodies, type MessageStep, type Traffic } from './stepBodies.ts';
 import { observationsOf, type Observation, type Witness } from './witness.ts';
 
 export type TestStep =
-  | { readonly kind: 'operation'; readonly observation: Observation; readonly otherKey?: string }
+  | ({ readonly kind: 'operation'; readonly observation: Observation; readonly otherKey?: string } & Bodies)
+  | MessageStep
   | { readonly kind: 'start' | 'stop'; readonly band: Band }
   | { readonly kind: 'wait'; readonly ms: number }
   | { readonly kind: 'omitted'; readonly count: number };
@@ -20,10 +22,14 @@ const seriesMax = 12;
 /** A pause of this length may let a program's timers fire. */
 const waitMsMin = 3000;
 
-/** The operations on the witness's key, the faults up to the witness, and the operations on other keys that may matter. */
+/**
+ * The operations on the witness's key, the faults up to the witness, and the operations on other keys that may matter. A simulated
+ * run has `traffic`. It has been shrunk where that is possible, so every update that is left may matter.
+ */
 export function stepsTo(
   witness: Witness,
   { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
+  traffic?: Traffic,
 ): readonly TestStep[] {
   const observed = observationsOf(witness).map(({ operation }) => operation);
   const keys = new Set(observed.map(({ operation }) => operation.invocation.key));
@@ -41,18 +47,47 @@ export function stepsTo(
   const overlapping = earlier.filter(({ toNs }) => toNs > (onKey[0]?.startNs ?? Infinity));
   // Each round of a sweep has a key and faults of its own. In other tests, any earlier fault may have done the damage.
   const faults = breakpoints.length > 0 && overlapping.length > 0 ? overlapping : earlier;
-  const hidden = faults.flatMap((band) => otherUpdatesDuring(band, witness, onKey, operations, endNs));
+  const hidden =
+    traffic === undefined || breakpoints.length > 0
+      ? faults.flatMap((band) => otherUpdatesDuring(band, witness, onKey, operations, endNs))
+      : otherUpdates(operations, onKey, endNs);
   const links =
     witness.kind === 'stale' && witness.order === 'causal' ? otherKeysSince(onKey, operations, endNs) : [];
   const timed: TimedStep[] = [
     ...faults.map((band) => [band.fromNs, { kind: 'start', band }] as const),
     ...faults.filter(({ toNs }) => toNs < endNs).map((band) => [band.toNs, { kind: 'stop', band }] as const),
     ...[...new Set([...hidden, ...links])].map((each) => [each.startNs, stepOnOtherKey(each)] as const),
-    ...shown.map((each) => [each.startNs, { kind: 'operation', observation: observationOf(each) }] as const),
+    ...shown.map((each) => [each.startNs, stepOnKey(each, traffic)] as const),
   ];
-  const kept = new Set(withoutPolls(timed.sort(([a], [b]) => a - b).map(([, step]) => step)));
-  const steps = withShortSeries(withWaits(timed.filter(([, step]) => kept.has(step))));
+  const kept = new Set(withoutPolls(timed.sort(byTime).map(([, step]) => step)));
+  const messages = traffic === undefined ? [] : messageSteps(witness, traffic);
+  const all = [...timed.filter(([, step]) => kept.has(step)), ...messages].sort(byTime);
+  const steps = withShortSeries(withWaits(all));
   return [...withOperationsCounted(steps.slice(0, -detailedMax)), ...steps.slice(-detailedMax)];
+}
+
+function byTime([one]: TimedStep, [other]: TimedStep): number {
+  return one - other;
+}
+
+function stepOnKey(operation: TimedOperation, traffic: Traffic | undefined): TestStep {
+  return {
+    kind: 'operation',
+    observation: observationOf(operation),
+    ...(traffic && bodiesOf(operation, traffic)),
+  };
+}
+
+/** Whatever their outcome, but without the attempts that were repeated. */
+function otherUpdates(
+  operations: readonly TimedOperation[],
+  onKey: readonly TimedOperation[],
+  endNs: number,
+): readonly TimedOperation[] {
+  const own = new Set(onKey);
+  const updates = operations.filter((each) => each.startNs < endNs && !isRead(each) && !own.has(each));
+  const keyAt = (at: number): unknown => updates[at]?.operation.invocation.key;
+  return updates.filter((each, at) => keyAt(at) !== keyAt(at + 1) || !failsAgain(each, updates[at + 1]));
 }
 
 function withWaits(timed: readonly TimedStep[]): readonly TestStep[] {

@@ -112,6 +112,11 @@ describe('the page of a submission', () => {
     });
     assert.equal(groupsByCause(items).length, 1);
     assert.match(itemFeedback(items[0]!, 'en'), /Fix: wait for a majority$/);
+    for (const steps of [' cut off n1; write 1 at n2', '\ncut off n1\nwrite 1 at n2, sent {"a":"; "}']) {
+      const advice = { en: [{ label: 'Test', text: `t looks for a program that errs. Its steps:${steps}` }] };
+      const trials = items[0]!.trials.map((trial) => ({ ...trial, advice }));
+      assert.match(itemFeedback({ ...items[0]!, trials }, 'en'), /Test: t looks for a program that errs$/);
+    }
     const lost = submissionGrade('eva', items);
     assert.match(renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() }), /k1 was lost/);
   });

@@ -51,10 +51,10 @@ export function* endEarlier(current: Current): Iterable<Scenario> {
 }
 
 /** Delta debugging (Zeller and Hildebrandt 2002): removes the whole list, then halves, quarters and so on. */
-export function* deltaDebug<Item>(
+export function* deltaDebug<Item, Candidate>(
   itemsOf: () => readonly Item[],
-  keep: (items: readonly Item[]) => Scenario,
-): Iterable<Scenario> {
+  keep: (items: readonly Item[]) => Candidate,
+): Iterable<Candidate> {
   for (let size = itemsOf().length; size > 0; size = size === 1 ? 0 : Math.ceil(size / 2))
     for (let at = 0; at < itemsOf().length;) {
       const items = itemsOf();

@@ -63,6 +63,8 @@ export interface Scenario {
   readonly lapses?: readonly Lapse[];
   /** And these, in the test `search`. */
   readonly actions?: readonly SearchAction[];
+  /** The indexes of the steps of a directed test that are not played. */
+  readonly omittedSteps?: readonly number[];
   /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
   readonly demandsProgress?: boolean;
   /** Whether every node has to catch up at the end. That can take long, so it is set only if the failure needs it. */
@@ -171,6 +173,7 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
     const settings: PlanSettings = { ...target.settings, ignoresRegions };
     const plan = planTest({ ...target, settings }, campaign.test, seed, {
       actions: scenario.actions,
+      omittedSteps: scenario.omittedSteps,
       revision,
     });
     return timing === 0 ? plan : { ...plan, prng: plan.prng.fork(`timing-${timing}`) };

@@ -364,11 +364,13 @@ export function planTest<Model extends System>(
   target: SystemUnderTest<Model>,
   test: string,
   seed: number,
-  source: SearchSource = {},
+  source: SearchSource & Pick<Plan, 'omittedSteps'> = {},
 ): TrialPlan<Model> {
   const seeded = { ...target, settings: { ...target.settings, seed } };
   const isSearch = test === searchName;
-  const plan = isSearch ? planSearch(seeded, simRuntime, source) : planDirected(seeded, test, simRuntime);
+  const plan = isSearch
+    ? planSearch(seeded, simRuntime, source)
+    : planDirected(seeded, test, simRuntime, source.omittedSteps);
   const preempts = isSearch && createPrng(`preemption/${seed}`).chance(preemptingShare);
   const { latency } = plan.config;
   const network = {

@@ -4,6 +4,7 @@ import { asSentence, capitalised } from '../../../reports/data/format.ts';
 import { decisionsOf, decisionText, hiddenText, itemDecision } from '../../../reports/grade/decisions.ts';
 import { decisionWords } from '../../../reports/grade/decisionWords.ts';
 import { adviceFor, unchargedLines } from '../../../reports/grade/itemEvidence.ts';
+import { testRowOf } from '../../../reports/story/testRow.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { isSettledByTotal, undecidedItems } from '../../contract/decisions.ts';
 import { localized } from '../../contract/messages/index.ts';
@@ -46,6 +47,8 @@ export function itemFeedback(item: ItemGrade, language: string): string {
   return [
     item.status === 'withheld' ? words.withheld(item.max) : words.of(item.points, item.max),
     asSentence(why.replace(/\.$/, '')),
-    ...(advice === undefined ? [] : [`${capitalised(advice.label)}: ${advice.text}`]),
+    ...(advice === undefined
+      ? []
+      : [`${capitalised(advice.label)}: ${testRowOf(advice)?.test ?? advice.text}`]),
   ].join('. ');
 }

@@ -2,6 +2,7 @@
 import {
   record,
   recordingOf,
+  shrinkDirected,
   shrinkRun,
   shrinkSeed,
   traceFor,
@@ -18,6 +19,8 @@ import { findingOf, type SimFinding, type SimTask } from './tasks.ts';
 const shrinkBudget = { attempts: 400, steps: 250_000, patience: 12 };
 /** A program is charged for at most one broken promise, and its report lists every step. */
 const searchBudget = { attempts: 250, steps: 250_000, patience: 60 };
+/** Of a directed test: without any other key, and then without either half of them. */
+const testAttempts = 3;
 const noShrinking = { attempts: 0, steps: 0 };
 
 interface StoredRun {
@@ -38,7 +41,7 @@ export async function runToStore(subject: SimSubject, task: SimTask): Promise<St
   return (await recordWhole(subject, task)) ?? shrinkAndRecord(subject, task);
 }
 
-/** A test is its own scenario, so one run both confirms and records it. Undefined if that is not enough. */
+/** A test is its own scenario, so one run both confirms it and, unless it can be shrunk, records it. Undefined if that is not enough. */
 async function recordWhole(subject: SimSubject, task: SimTask): Promise<StoredRun | undefined> {
   if (subject.campaign.test === undefined) return undefined;
   const { plan, scenarioOf } = recordSeed(subject.campaign, task.seed);
@@ -48,7 +51,15 @@ async function recordWhole(subject: SimSubject, task: SimTask): Promise<StoredRu
   const finding = findingOf(plan, simulated);
   // Tracing runs inside the program, so only a run without it can show that the program does not repeat.
   if (simulated.hash !== task.firstHash || isCutShort(finding)) return undefined;
-  return { finding, run: recordingOf(plan, scenarioOf(simulated.history), simulated, trace) };
+  const whole = scenarioOf(simulated.history);
+  const limited = limitedBy(task, subject);
+  const attempts = finding.outcome === 'violated' && task.skipsShrinking !== true ? testAttempts : 0;
+  const scenario = await shrinkDirected(limited, whole, { plan, simulated }, attempts);
+  const run =
+    scenario === whole
+      ? recordingOf(plan, whole, simulated, trace)
+      : await record(limited, scenario, gradingLimits);
+  return { finding, run };
 }
 
 async function shrinkAndRecord(subject: SimSubject, task: SimTask): Promise<StoredRun> {
