@@ -3,7 +3,7 @@ import { testsReferenceModel } from '../contract/config.ts';
 import { listOf, message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Ledger, Results, Untested } from '../contract/results.ts';
 import type { FaultKind } from '../contract/system.ts';
-import { possibleAmong } from '../faults/index.ts';
+import { possibleAmong, usualFaults } from '../faults/index.ts';
 import { witnessesOfFault, tookEffect } from './evidence/faults.ts';
 import { leftOutFaults } from './evidence/links.ts';
 import type { RunFacts } from './evidence/scene.ts';
@@ -78,7 +78,15 @@ function claimedFaults(run: Run, ledger: Ledger): readonly string[] {
     return claimed.some((one) => one === kind) && !isTested ? [fault] : [];
   });
   const leftOut = leftOutFaults(run, ledger);
-  return possibleAmong(config.nodes, missing).filter((fault) => !leftOut.includes(fault));
+  return possibleAmong(config.nodes, missing).filter(
+    (fault) => !leftOut.includes(fault) && !isImpossible(fault, run),
+  );
+}
+
+/** A usual fault is missing from the defaults only if the runtime cannot inject it. A warning then says what it needs. */
+function isImpossible(fault: string, { config, defaultFaults }: Run): boolean {
+  const claimsPowerLoss = (config.submission?.manifest ?? config.maelstrom)?.survivesPowerLoss;
+  return usualFaults(false, claimsPowerLoss).includes(fault) && defaultFaults?.includes(fault) === false;
 }
 
 /** A kill leaves unsynced writes in place, so it says nothing about the syncs of a program that keeps its data. */
@@ -99,7 +107,8 @@ function untestedFailover({ failover }: Findings): readonly Untested[] {
 
 function untestedSituations({ situations = {} }: Findings): readonly Untested[] {
   const planned = Object.values(situations);
-  const count = planned.filter(({ arose }) => arose === 0).length;
+  // More time would not help one that had its turns and did not arise.
+  const count = planned.filter(({ tried, isCutShort }) => tried === 0 || isCutShort).length;
   if (count === 0) return [];
   const what = message('untested-situations', { count, planned: planned.length });
   return [entry('situations', what, message('to-test-situations'))];

@@ -33,6 +33,12 @@ export function lanesOf(view: HistoryView, endNs: number): Lanes {
   const events = nemesisEventsOf(view.history);
   const hasRoles = states.some(({ raft }) => raft?.role !== undefined);
   const sightings = hasRoles ? [] : leadersSeenIn(events);
+  const { failover } = view.results;
+  // A leader that was never replaced led throughout, as far as it ran.
+  const isFixed =
+    failover?.leaderChanges === 0 &&
+    !failover.isLeaderUnknown &&
+    new Set(sightings.map(({ node }) => node)).size === 1;
   const finalCuts = faultIntervals(events, endNs)
     .filter(({ fault }) => fault === awayEvent)
     .map((interval) => bandOf(interval, view.language ?? 'en'))
@@ -49,7 +55,7 @@ export function lanesOf(view: HistoryView, endNs: number): Lanes {
     lanes: nodes.map((node) => ({
       node,
       periods: periodsOf(node, states, view.bands.filter(isPlaced), endNs),
-      led: ledBy(node, sightings),
+      led: isFixed && sightings[0]?.node === node ? [{ fromNs: 0, toNs: endNs }] : ledBy(node, sightings),
       cutOff: unionOfSpans(bands.filter(({ cutOff }) => cutOff.includes(node))),
     })),
   };

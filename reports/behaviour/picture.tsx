@@ -118,6 +118,7 @@ function NodeTrack({
   return (
     <Track name={lane.node} kind={drift ? 'tall' : 'node'}>
       <rect class="ground" width="100%" height="100%" />
+      {bars(lane.led, 'leader', words.seenLeading)}
       {lane.periods.map((period) => {
         const { role, term } = period;
         const title = term === undefined ? words[role] : `${words[role]}, ${words.term} ${term}`;
@@ -132,7 +133,6 @@ function NodeTrack({
           />
         );
       })}
-      {bars(lane.led, 'leader', words.seenLeading)}
       {drift?.byNode
         .get(lane.node)
         ?.filter(({ distance }) => distance > 0)

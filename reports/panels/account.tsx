@@ -17,7 +17,8 @@ const english = {
   behaved: 'How the system behaved',
   untested: 'What was not tested',
   situations: 'What happened in each situation',
-  operations: 'Operations and situations',
+  operations: 'Operations',
+  withSituations: 'Operations and situations',
   toTest: 'To test that:',
   timings: 'Other timings of the same faults. A pass is evidence, not proof.',
 };
@@ -29,7 +30,8 @@ const texts: ByLanguage<typeof english> = {
     behaved: 'Cómo se comportó el sistema',
     untested: 'Qué no se probó',
     situations: 'Qué pasó en cada situación',
-    operations: 'Operaciones y situaciones',
+    operations: 'Operaciones',
+    withSituations: 'Operaciones y situaciones',
     toTest: 'Para probarlo:',
     timings: 'Otros tiempos para los mismos fallos. Superar la prueba es un indicio, no una demostración.',
   },
@@ -72,7 +74,7 @@ export function Account({ view, facts, title, violationNs, warnings }: AccountPr
       <>
         {picture && <Part title={words.behaved}>{picture}</Part>}
         <details>
-          <summary>{words.operations}</summary>
+          <summary>{view.turns?.length ? words.withSituations : words.operations}</summary>
           {figures}
           <Situations view={view} />
         </details>

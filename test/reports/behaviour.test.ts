@@ -67,6 +67,11 @@ describe('the header of a pass', () => {
     assert.match(headerOf(raft), /<g class="leader"><title>seen leading \([\d.]+ s to/);
   });
 
+  it('shows a fixed leader throughout', () => {
+    const header = headerOf(played({ model: 'leader-follower', faults: 'pause', timeLimit: 5 }));
+    assert.match(trackOf(header, 'n1'), /<g class="leader"><title>[^<]*<\/title><rect x="0%" width="100%"/);
+  });
+
   it('shows an outage of writes while reads went on', () => {
     const entries = [
       { id: 0, fault: 'kill', atMs: 1000, durationMs: 3000, params: { nodes: ['n3'] }, seed: '' },

@@ -30,6 +30,16 @@ describe('what a run did not test', () => {
     assert.doesNotMatch(untestedWith({ nodes: 1, faults: 'kill' }).faults, /partition/);
   });
 
+  it('has no fault that the runtime could not inject, and no situation that had its turns', () => {
+    const run = { config: defaultConfig, model: { survives: () => ['partitions', 'pauses'] as const } };
+    const findings = { guarantee: {}, situations: { 'leader-pauses': { tried: 4, arose: 0 } } };
+    const untested = untestedIn({ ...run, defaultFaults: ['pause'] }, {}, findings);
+    assert.deepEqual(
+      untested.map(({ how }) => how),
+      ['--faults pause'],
+    );
+  });
+
   it('names workloads that check the other levels of the claim', () => {
     const idle = { set: ['reads=follower'], faults: 'none', timeLimit: 1 };
     const { levels } = untestedWith(idle);

@@ -17,8 +17,8 @@ export const untestedMessages = {
     es: ({ count, planned }) => `${count} de las ${planned} situaciones previstas`,
   }),
   'to-test-situations': entry({
-    en: () => 'a longer --time-limit, or another --seed',
-    es: () => 'un --time-limit mayor, u otra --seed',
+    en: () => 'a longer --time-limit',
+    es: () => 'un --time-limit mayor',
   }),
   'to-test-syncs': entry({
     en: () => '"survivesPowerLoss": true in submission.json',
