@@ -2,7 +2,6 @@
 import { lostConflictsIn } from '../checkers/objects/writeConflicts.ts';
 import { styleText } from 'node:util';
 import { guarantees } from '../contract/guarantee.ts';
-import { summarizeStaleness } from '../checkers/staleness/staleness.ts';
 import { rowsOf, type Explanation, type Row } from '../contract/explanation.ts';
 import type { Language } from '../contract/language.ts';
 import { localized } from '../contract/messages/index.ts';
@@ -20,11 +19,12 @@ import { passHeadline } from '../../reports/story/pass.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { checkedIn, type Checked } from '../results/checked.ts';
 import { lostWritesText } from '../../reports/data/lostWrites.ts';
-import { unreadNote } from '../../reports/data/unjudged.ts';
+import { unjudgedReadsNote, unreadNote } from '../../reports/data/unjudged.ts';
 import { failoverLines } from '../../reports/data/failover.ts';
-import { situationLines } from '../../reports/data/situations.ts';
+import { needsOtherObjects, withoutUntestedWarnings } from '../results/untested.ts';
+import { behaviourLines } from './behaviourLines.ts';
 import { summaryWords } from './summaryWords.ts';
-import { commandLine, sharedWords } from './words.ts';
+import { commandLine } from './words.ts';
 
 /**
  * Several lines, without a final newline. `explanation` describes the run's first violation, if any, and
@@ -36,7 +36,8 @@ export function summary(
   language: Language = 'en',
   situation?: Row,
 ): string {
-  const shown = explanation?.invariant === undefined ? given : withoutInvariantWarning(given);
+  const told = given.valid === false ? given : withoutUntestedWarnings(given);
+  const shown = explanation?.invariant === undefined ? told : withoutInvariantWarning(told);
   const results = withRoleNames(localized(shown, language), given);
   const lines = [
     ...(results.valid === false
@@ -117,10 +118,9 @@ function violationLines(
   ];
 }
 
-/** Without a violation, the summary shows how much was tested. */
+/** Without a violation, the summary says what was tested and how the system behaved. */
 function measurementLines(results: Results, language: Language): string[] {
-  const words = summaryWords[language];
-  const { valid, reasons, workload, untriedFaults = [] } = results;
+  const { valid, reasons, untested = [] } = results;
   const gaps = (results.gaps ?? []).map(({ text }) => text);
   // The first gap is in the headline.
   const unknown =
@@ -131,28 +131,30 @@ function measurementLines(results: Results, language: Language): string[] {
     ...(unknown.length + gaps.length > 0 || valid === true
       ? unknown
       : reasons.map((reason) => `  ${reason}`)),
-    `  ${systemName(results)}, ${workload}: ${outcomesText(results, language)}`,
+    testedLine(results, language),
     ...heldLines(results, language),
-    ...refusalLines(results, language),
-    ...metricLines(results, language),
     ...faultLines(results, language),
-    ...situationLines(results, language),
-    ...failoverLines(results, language),
-    ...(untriedFaults.length > 0 ? [`  ${words.untried}: --faults ${untriedFaults.join(',')}`] : []),
+    ...behaviourLines(results, language),
+    ...metricLines(results, language),
+    ...(untested.some(({ code }) => code === 'failover') ? [] : failoverLines(results, language)),
   ];
 }
 
-function outcomesText(
-  { operations: { ok, fail, info }, mismatches = 0 }: Results,
-  language: Language,
-): string {
-  const { count, mismatch } = summaryWords[language];
-  return [
-    `${count(ok)} ok`,
-    ...(mismatches > 0 ? [`${count(mismatches)} ${mismatch}`] : []),
-    `${count(fail - mismatches)} fail`,
-    `${count(info)} info`,
-  ].join(', ');
+/** The report names the situations and the invariants. */
+function testedLine(results: Results, language: Language): string {
+  const words = summaryWords[language];
+  const { valid, workload, situations = {}, invariants = [], checkers } = results;
+  const arisen = Object.values(situations).filter(({ arose }) => arose > 0).length;
+  // Several checks may have read the same refusals.
+  const held = Object.values(checkers).filter((verdict) => verdict.valid === true);
+  const refusals = Math.max(0, ...held.map(({ stats }) => stats['refusals'] ?? 0));
+  const parts = [
+    words.subject(systemName(results), workload),
+    ...(arisen > 0 ? [words.situations(arisen)] : []),
+    ...(valid === true && invariants.length > 0 ? [words.invariants(invariants.length)] : []),
+    ...(refusals > 0 ? [words.refusals(refusals)] : []),
+  ];
+  return `  ${words.tested}: ${parts.join('; ')}`;
 }
 
 /** The checks with this result, apart from measurements and guarantees that the run does not require. */
@@ -186,12 +188,7 @@ function heldLines(results: Results, language: Language): string[] {
   const { valid, guarantee } = results;
   const checked = checkedIn(results);
   const isInHeadline = testedLevels(guarantee.judged).length === 1 && checked.inPart.length === 0;
-  return [
-    ...(valid === true && !isInHeadline ? [heldLine(checked, language)] : []),
-    ...(valid === true && results.invariants
-      ? [`  ${sharedWords[language].invariants}: ${results.invariants.join(', ')}`]
-      : []),
-  ];
+  return valid === true && !isInHeadline ? [heldLine(checked, language)] : [];
 }
 
 export function heldLine({ checks, inPart }: Checked, language: Language): string {
@@ -200,37 +197,31 @@ export function heldLine({ checks, inPart }: Checked, language: Language): strin
   return `  ${words.held}: ${testedLevels(checks).join(', ')}${scope}`;
 }
 
-/** How many refusals were found to be true. Several checks may have read the same ones. */
-function refusalLines({ checkers }: Results, language: Language): string[] {
-  const words = summaryWords[language];
-  const held = Object.values(checkers).filter(({ valid }) => valid === true);
-  const count = Math.max(0, ...held.map(({ stats }) => stats['refusals'] ?? 0));
-  return count === 0 ? [] : [`  ${words.refusalsChecked}: ${words.count(count)}`];
-}
-
-/** Convergence time, lost writes and stale reads, if the run measured them. */
+/** Convergence time, lost writes and stale reads, if the run measured them and the verdict does not already tell. */
 function metricLines(results: Results, language: Language): string[] {
-  const { figures } = results;
-  const { staleness } = results.checkers;
-  if (figures === undefined) return [];
+  const words = summaryWords[language];
+  const { figures, checkers, valid, guarantee } = results;
   // The replies that could not be read may hide the very reads and writes that these lines count.
-  if (results.gaps?.some(({ code }) => code === 'unread-replies')) return [];
+  if (figures === undefined || results.gaps?.some(({ code }) => code === 'unread-replies')) return [];
   const { convergedMs, lost, staleReads } = figures;
+  const { stale = 0, reads = 0 } = staleReads ?? {};
+  const isLossRuledOut = lost === 0 && valid === true && guarantee.judged.includes('linearizable');
+  const staleText = `${words.staleReads(stale, reads)}${unjudgedReadsNote(checkers, language)}`;
   return [
     ...(convergedMs === null ? [] : [`  ${convergedText(convergedMs, figures.convergedSince, language)}`]),
-    ...(lost === null ? [] : [lostLine(results, lost, language)]),
-    ...(staleReads === null || staleness === undefined
-      ? []
-      : [`  ${summarizeStaleness(staleness, language)}`]),
+    ...(lost === null || isLossRuledOut ? [] : [lostLine(results, lost, language)]),
+    ...(stale === 0 ? [] : [`  ${valid === true ? words.allowed(staleText) : staleText}`]),
   ];
 }
 
-function lostLine({ figures, checkers }: Results, lost: number, language: Language): string {
+function lostLine({ figures, checkers, valid }: Results, lost: number, language: Language): string {
   const words = summaryWords[language];
   const what = figures?.isLostOrRepeated ? words.wrongTotals : words.lostWrites;
   const conflicts = lostConflictsIn(checkers['no-lost-writes']);
-  const conflictNote = conflicts === 0 ? '' : `; ${words.lostConflicts(conflicts)}`;
-  return `  ${what}: ${lostWritesText(lost, figures?.writes, language)}${unreadNote(checkers, language)}${conflictNote}`;
+  const line = `  ${what}: ${lostWritesText(lost, figures?.writes, language)}${unreadNote(checkers, language)}`;
+  return conflicts > 0 && valid === true
+    ? `${line}\n  ${words.allowed(words.lostConflicts(conflicts))}`
+    : line;
 }
 
 /** The metrics of Maelstrom runs, and whether a challenge is solved. */
@@ -270,19 +261,22 @@ function faultLines({ faults, valid }: Results, language: Language): string[] {
   return kinds.length > 0 ? [`  ${words.faults}: ${[kinds.join(', '), ...aims].join('; ')}`] : [];
 }
 
-/** The limits of the verdict: a claim that failed although the selected guarantee held, and what was not checked. */
+/** The limits of the verdict: a claim that failed although the selected guarantee held, and what was not tested. */
 function uncheckedLines(
-  { guarantee: { claimed, claimHeld, violated, instead = {} }, valid }: Results,
+  { guarantee: { claimed, claimHeld, violated, instead = {} }, valid, untested = [] }: Results,
   language: Language,
 ): string[] {
   const words = summaryWords[language];
   const unchecked = Object.entries(instead).flatMap(([level, checks]) =>
-    checks.length === 0 ? [level] : [],
+    checks.length === 0 && !needsOtherObjects(level) ? [level] : [],
   );
   return [
     ...(claimHeld === false && valid === true
       ? [`  ${words.claimViolated}: ${claimed.filter((level) => violated.includes(level)).join(', ')}`]
       : []),
-    ...(unchecked.length > 0 ? [`  ${words.cannotCheck}: ${unchecked.join(', ')}`] : []),
+    ...(valid === false ? [] : untested.map(({ what, how }) => `  ${words.untested(what, how)}`)),
+    ...(valid !== false && unchecked.length > 0
+      ? [`  ${words.untested(unchecked.join(', '), words.otherWorkload)}`]
+      : []),
   ];
 }

@@ -49,6 +49,11 @@ export function untestedIn(run: Run, ledger: Ledger, findings: Findings): readon
   ];
 }
 
+/** Whether only a workload with another kind of object can show this level. */
+export function needsOtherObjects(level: string): boolean {
+  return objectLevels.some((one) => one.level === level);
+}
+
 /** One entry for those of these faults that stand for a kind. */
 export function untestedFaults(names: readonly string[]): readonly Untested[] {
   const faults = Object.values(kindFaults).filter((fault) => names.includes(fault));

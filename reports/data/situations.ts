@@ -97,7 +97,3 @@ function outcomeOf({ tried, arose, isCutShort }: SituationReport): Outcome {
   if (tried === 0) return 'untried';
   return isCutShort ? 'cutShort' : 'missed';
 }
-
-export function situationLines(judged: Judged, language: Language): readonly string[] {
-  return situationFacts(judged, language).map(({ name, value }) => `  ${name}: ${value}`);
-}

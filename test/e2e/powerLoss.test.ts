@@ -42,7 +42,10 @@ describe('power loss on real processes', () => {
   it('passes its twin that syncs, without a warning, even with torn writes', async () => {
     const { code, stdout, stderr } = await runStore('--torn-writes');
     assert.equal(code, 0, stdout + stderr);
-    assert.match(stdout, /faults: disk \d+× \(power loss .*\)\n {2}not tried: .*\nrepeat .* --torn-writes /);
+    assert.match(
+      stdout,
+      /faults: disk \d+× \(power loss .*\)\n[^!]*not tested: .*\nrepeat .* --torn-writes /,
+    );
     assert.match(stderr, /start-disk .*\(tear\)/);
   });
 

@@ -53,8 +53,9 @@ describe('the summary of a run', () => {
   it('starts with the verdict, then lists what was checked and measured', () => {
     assert.deepEqual(linesOf(held), [
       '✓ The stock limit: no violation found in 5 operations',
-      '  raft, inventory: 5 ok, 0 fail, 0 info',
+      '  tested: raft with the workload inventory',
       '  held: never-oversold (this workload can check linearizable only in part)',
+      '  5 ok, 0 failed, 0 unknown',
       '  replicas converged 120 ms after the last fault was healed',
       '  acknowledged writes lost: none',
       'repeat  npm run jepsen -- --model raft',
@@ -90,7 +91,38 @@ describe('the summary of a run', () => {
 
   it('counts a cas that found another value apart from failures', () => {
     const lines = linesOf({ ...held, operations: { ok: 5, fail: 9, info: 1 }, mismatches: 7 });
-    assert.equal(lines[1], '  raft, inventory: 5 ok, 7 cas found another value, 2 fail, 1 info');
+    assert.equal(lines[3], '  5 ok, 7 refused, 2 failed, 1 unknown');
+  });
+
+  it('has a row for each kind of operation, and says what its errors mean', () => {
+    const read = { kind: 'read', ok: 1200, refused: 0, fail: 3, info: 0, medianMs: 2, p99Ms: 40 };
+    const byKind = [
+      { ...read, errors: [{ error: '503 no leader', count: 3 }], longestOutage: null },
+      {
+        ...{ ...read, kind: 'cas\u001b', ok: 7, refused: 20, fail: 0, info: 5 },
+        errors: [{ error: 'timeout', count: 5 }],
+        longestOutage: { atMs: 900, ms: 3700 },
+      },
+    ];
+    const faults = { kill: { injected: 1, activeMs: 3700 } };
+    assert.deepEqual(linesOf({ ...held, byKind, faults }).slice(3, 8), [
+      '  faults: kill 1×',
+      '  operation     ok  refused  failed  unknown  median    p99  longest outage',
+      '  read       1,200        0       3        0    2 ms  40 ms            none',
+      '  cas\\u{1b}      7       20       0        5    2 ms  40 ms           3.7 s',
+      '  errors and outages are allowed, above all during faults. Commonest: "timeout", "503 no leader"',
+    ]);
+    assert.match(summary({ ...held, byKind }), /errors are no violation, but no fault explains them/);
+    assert.doesNotMatch(summary({ ...held, byKind, faults, valid: 'unknown' }), /allowed|no violation/);
+  });
+
+  it('says what a pass did not test and how to, but not after a violation', () => {
+    const untested = [{ code: 'faults', what: 'clock skew', how: '--faults clock' }] as const;
+    assert.equal(
+      linesOf({ ...held, untested }).at(-2),
+      '  not tested: clock skew. To test that: --faults clock',
+    );
+    assert.doesNotMatch(summary({ ...held, untested, valid: false }, explanation), /not tested/);
   });
 
   it('explains one violation, once, and counts the others', () => {
@@ -174,7 +206,7 @@ describe('the summary of a run', () => {
       lines[2],
       '  held: convergence, leader-terms (this workload can check linearizable only in part)',
     );
-    assert.equal(lines.at(-2), '  this workload cannot check: no-lost-writes');
+    assert.equal(lines.at(-2), '  not tested: no-lost-writes. To test that: another --workload');
   });
 
   it('says that the claim is violated even if the selected level held', () => {
@@ -207,7 +239,9 @@ describe('the summary of a run', () => {
     const staleness = { valid: true, anomalies: [], stats: { reads: 4, staleReads: 1 } } as const;
     const counted = linesOf({ ...held, figures, checkers: { staleness } });
     assert(counted.includes('  acknowledged writes lost: 3'));
-    assert(counted.some((line) => /^ {2}1 of 4 reads were stale/.test(line)));
+    assert(
+      counted.some((line) => /^ {2}1 of 4 reads were stale, which the tested guarantee allows/.test(line)),
+    );
     const unknown = linesOf({ ...held, figures: { convergedMs: null, lost: null, staleReads: null } });
     assert(!unknown.some((line) => /converged|lost|stale/.test(line)));
   });

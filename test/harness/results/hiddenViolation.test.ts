@@ -58,9 +58,12 @@ describe('a reply that the adapter does not know', () => {
     }
   });
 
-  it('keeps the summary from saying that no read was stale, if it may hide one', () => {
-    assert.match(summary(resultsWith([unknownRead('VALUE 3 copies=1\n')], counted)), /stale/);
-    assert.doesNotMatch(summary(resultsWith([unknownRead('VALUE 1 copies=1\n')], counted)), /stale/);
+  it('keeps the summary from counting stale reads, if it may hide one', () => {
+    const figures = { convergedMs: null, lost: null, staleReads: { stale: 1, reads: 3 } };
+    const summaryWith = (reply: string) =>
+      summary({ ...resultsWith([unknownRead(reply)], counted), figures });
+    assert.match(summaryWith('VALUE 3 copies=1\n'), /stale/);
+    assert.doesNotMatch(summaryWith('VALUE 1 copies=1\n'), /stale/);
   });
 
   it('withholds it if it resembles the acknowledgement of a write that is lost', () => {

@@ -1,7 +1,7 @@
 /** Plays the plan of a default run on the reference models, in virtual time. */
 import assert from 'node:assert/strict';
 import { situationReports } from '../../../../harness/results/situations.ts';
-import { situationLines } from '../../../../reports/data/situations.ts';
+import { situationFacts } from '../../../../reports/data/situations.ts';
 import { play } from './play.ts';
 
 describe('situations', () => {
@@ -97,12 +97,18 @@ describe('situations', () => {
   it('leave no gap if they do not arise, and say so', () => {
     const { results } = play({ rate: 60, set: ['electionQuorum=5'] }, 'leaders-in-succession');
     assert.deepEqual([results.valid, results.gaps], [true, []]);
-    assert.deepEqual(situationLines(results, 'en'), ['  did not arise: leaders cut off in succession']);
+    assert.deepEqual(
+      situationFacts(results, 'en').map(({ name, value }) => `${name}: ${value}`),
+      ['did not arise: leaders cut off in succession'],
+    );
   });
 
   it('did not arise if no majority could serve', () => {
     const { results } = play({ model: 'quorum', nodes: 3, rate: 60, set: ['w=3'] }, 'shifting-majority');
-    assert.deepEqual(situationLines(results, 'en'), ['  did not arise: shifting majority']);
+    assert.deepEqual(
+      situationFacts(results, 'en').map(({ name, value }) => `${name}: ${value}`),
+      ['did not arise: shifting majority'],
+    );
   });
 
   it('did not arise if the nodes bypassed the links that were cut', () => {

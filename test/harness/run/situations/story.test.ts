@@ -8,7 +8,7 @@ import type { Language } from '../../../../harness/contract/language.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import { TurnRecord } from '../../../../harness/run/situations/turnRecord.ts';
 import { bandsOf } from '../../../../reports/data/bands.ts';
-import { situationLines } from '../../../../reports/data/situations.ts';
+import { situationFacts } from '../../../../reports/data/situations.ts';
 import { situationSpans } from '../../../../reports/data/situationSpans.ts';
 import { turnsOf } from '../../../../reports/data/turns.ts';
 import { play, type Played } from './play.ts';
@@ -131,7 +131,12 @@ describe('the story of a default run', () => {
   it('spends no turn on a snapshot that the options prevent', () => {
     const { results } = live({ rate: 30, nodes: 3, set: ['snapshotEntries=100000'] });
     assert.deepEqual(results.situations['behind-snapshot'], { tried: 0, arose: 0 });
-    assert.equal(situationLines(results, 'en').at(-1), '  not reached: follower behind a snapshot');
+    assert.equal(
+      situationFacts(results, 'en')
+        .map(({ name, value }) => `${name}: ${value}`)
+        .at(-1),
+      'not reached: follower behind a snapshot',
+    );
     assert.equal(results.valid, true);
   });
 
@@ -251,7 +256,10 @@ describe('the line of a turn', () => {
   it('says that the run ended during it', () => {
     const run = live({ rate: 30, set: ['electionTimeoutMs=1200'] }, 'leaders-in-succession');
     assert.match(storiesOf(run).at(-1), /\(cut short\): /);
-    assert.deepEqual(situationLines(run.results, 'en'), ['  cut short: leaders cut off in succession']);
+    assert.deepEqual(
+      situationFacts(run.results, 'en').map(({ name, value }) => `${name}: ${value}`),
+      ['cut short: leaders cut off in succession'],
+    );
   });
 
   it('is left out if its last event is malformed, and shows odd names as text', () => {

@@ -1,0 +1,74 @@
+/** How the system behaved in a run, for its summary: a row for each kind of operation, and what its errors mean for the verdict. */
+import { behaviourWords } from '../../reports/behaviour/words.ts';
+import { aligned, count, milliseconds } from '../../reports/data/format.ts';
+import { errorText } from '../../reports/data/outcomes.ts';
+import { truncated } from '../../reports/data/text.ts';
+import type { Language } from '../contract/language.ts';
+import type { KindReport, Results } from '../contract/results.ts';
+import { summaryWords } from './summaryWords.ts';
+
+/** The report has the rest. */
+const rowsMax = 6;
+const errorsMax = 2;
+const kindLengthMax = 20;
+const errorLengthMax = 50;
+
+export function behaviourLines(results: Results, language: Language): readonly string[] {
+  const { byKind = [], operations, mismatches = 0, checkers } = results;
+  // The few operations of a directed test have no percentiles, and many of them are meant to fail.
+  if (byKind.length === 0 || 'expectations' in checkers)
+    return [
+      `  ${outcomesText({ ...operations, refused: mismatches, fail: operations.fail - mismatches }, language)}`,
+    ];
+  return [...tableLines(byKind, language), ...errorLines(results, byKind, language)].map(
+    (line) => `  ${line}`,
+  );
+}
+
+type Outcomes = Pick<KindReport, 'ok' | 'refused' | 'fail' | 'info'>;
+
+function outcomesIn(rows: readonly Outcomes[]): readonly (keyof Outcomes)[] {
+  const hasRefusals = rows.some(({ refused }) => refused > 0);
+  return hasRefusals ? ['ok', 'refused', 'fail', 'info'] : ['ok', 'fail', 'info'];
+}
+
+function outcomesText(outcomes: Outcomes, language: Language): string {
+  const { columns } = behaviourWords[language];
+  return outcomesIn([outcomes])
+    .map((outcome) => `${count(outcomes[outcome], language)} ${columns[outcome]}`)
+    .join(', ');
+}
+
+function tableLines(rows: readonly KindReport[], language: Language): readonly string[] {
+  const { columns, none } = behaviourWords[language];
+  const outcomes = outcomesIn(rows);
+  const headings = (['kind', ...outcomes, 'median', 'p99', 'outage'] as const).map((name) => columns[name]);
+  const cellsOf = (row: KindReport): readonly string[] => [
+    truncated(row.kind, kindLengthMax),
+    ...outcomes.map((outcome) => count(row[outcome], language)),
+    milliseconds(row.medianMs, language),
+    milliseconds(row.p99Ms, language),
+    row.longestOutage === null ? none : milliseconds(row.longestOutage.ms, language),
+  ];
+  const lines = aligned([headings, ...rows.slice(0, rowsMax).map(cellsOf)], '  ', (column) => column > 0);
+  return rows.length > rowsMax ? [...lines, summaryWords[language].moreKinds(rows.length - rowsMax)] : lines;
+}
+
+function errorLines(
+  { valid, faults }: Results,
+  rows: readonly KindReport[],
+  language: Language,
+): readonly string[] {
+  const words = summaryWords[language];
+  const totals = new Map<string, number>();
+  for (const { error, count: times } of rows.flatMap(({ errors }) => errors))
+    totals.set(error, (totals.get(error) ?? 0) + times);
+  const commonest = [...totals]
+    .sort(([, one], [, other]) => other - one)
+    .slice(0, errorsMax)
+    .map(([error]) => `"${truncated(errorText(error, language), errorLengthMax)}"`);
+  if (commonest.length === 0) return [];
+  const hasFaults = Object.values(faults).some(({ injected }) => injected > 0);
+  const meaning = hasFaults ? words.errorsAllowed : words.errorsUnexplained;
+  return [`${valid === true ? meaning : words.errors}: ${commonest.join(', ')}`];
+}
