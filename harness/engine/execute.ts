@@ -93,8 +93,7 @@ async function executeWatched(
   const output = new NodeOutput(folder.paths.nodes);
   const isGraded = process.env[onlySampledVariable] !== undefined;
   const start = { ...context, checksInvariants: !isGraded, folder: folder.paths.folder };
-  const system = await target.start(config, { ...start, watcher: watch.atStart });
-  watch.follow(system.cluster);
+  const system = await watch.follow((watcher) => target.start(config, { ...start, watcher }));
   let abandoned: Phrase | undefined;
   const linkWatch = system.watchLinks?.(() => {
     if (observer.endsAtBypass?.() !== true) return;

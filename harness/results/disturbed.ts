@@ -4,12 +4,23 @@
  * survive such faults and the proof needs only the order of the operations. Anything else may be their effect.
  */
 import type { Checker } from '../checkers/checker.ts';
-import { describeDisturbances, killedNodes, type Disturbance } from '../contract/disturbance.ts';
+import {
+  describeDisturbances,
+  killedNodes,
+  outsideSignalOf,
+  type Disturbance,
+} from '../contract/disturbance.ts';
 import { nsPerMs, type Op } from '../contract/event.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import { isBuiltInKind, type AnomalyKind } from '../contract/messages/anomalyKinds.ts';
-import { message, phraseOf, phrasesOf, withCoded } from '../contract/messages/index.ts';
-import { stallKind, type Gap, type InternalFailure, type Results } from '../contract/results.ts';
+import { message, phraseOf, phrasesOf, withCoded, type Phrase } from '../contract/messages/index.ts';
+import {
+  stallKind,
+  type Gap,
+  type InternalFailure,
+  type Problem,
+  type Results,
+} from '../contract/results.ts';
 import { unknownVerdict, type Anomaly } from '../contract/verdict.ts';
 import { claimsToSurvive, type Claimant } from '../faults/survival.ts';
 import type { History } from '../history/columns/history.ts';
@@ -101,11 +112,12 @@ function proofTest(
   return ({ kind, ops }, history) => {
     // Nobody knows what a user's checker relies on.
     if (!isBuiltInKind(kind)) return false;
+    // Reads that miss a write are repeated for a while, and the wait begins when the final healing has restarted every node.
+    if (needingFinalReads.has(kind)) return isSurvived && toNs < healedNs;
     // A proof that ends with an invocation also rests on what became of that request.
     const last = ops.length === 0 ? undefined : history.op(ops.at(-1)!);
     if (last !== undefined && last.type !== 'invoke' && last.timeNs < fromNs) return true;
-    // The final healing restarts every node, and only then begins the wait for them to agree.
-    return isSurvived && !needingCalm.has(kind) && (!needingFinalReads.has(kind) || toNs < healedNs);
+    return isSurvived && !needingCalm.has(kind);
   };
 }
 
@@ -121,15 +133,22 @@ export function unexplainedFailure(
 /** Without a verdict, the disturbance is all that is said: other findings would blame the program, or give wrong advice. */
 export function withDisturbances(results: Results, disturbances: readonly Disturbance[]): Results {
   if (results.valid === 'unknown') {
-    const { problem: _, failover: _f, situations: _s, testEnding: _e, traffic: _t, ...rest } = results;
+    const { problem, failover: _f, situations: _s, testEnding: _e, traffic: _t, ...rest } = results;
     const gap = gapOf(disturbances);
     const reasons = [phraseOf(gap, gap.text)];
     const advice = message(gap.nodes ? 'disturbance.after-kill' : 'disturbance.after-pause');
-    return withCoded({ ...rest, reasons, gaps: [gap], warnings: [advice], disturbances });
+    const warnings = [advice, ...killedAtStart(problem)];
+    return withCoded({ ...rest, reasons, gaps: [gap], warnings, disturbances });
   }
   const note = message('disturbance.harmless', { what: describeDisturbances(disturbances) });
   const warnings = [note, ...phrasesOf(results, results.warnings)];
   return withCoded({ ...results, gaps: [], warnings, disturbances });
+}
+
+/** It quotes the node's output, which shows whether the program failed and its own script then sent the signal. */
+function killedAtStart(problem: Problem | undefined): readonly Phrase[] {
+  const isKilled = problem?.failure !== undefined && outsideSignalOf(problem.failure.ending) !== undefined;
+  return isKilled ? [phraseOf(problem, problem.explanation)] : [];
 }
 
 function gapOf(disturbances: readonly Disturbance[]): Gap {

@@ -68,14 +68,32 @@ describe('a disturbed run', () => {
       assert.match(warnings[0]!, /killed by (a )?SIGKILL.*started again/);
     });
 
-  it('is unknown if the program kills itself each time', async () => {
-    const manifest = { name: 'quits', model: 'eventual', nodes: 1, run: ['sh', '-c', 'kill -9 $$'] };
+  function runScript(script: string, fields: object): Promise<RunResult> {
+    const manifest = { name: 'quits', run: ['sh', '-c', script], ...fields };
     writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
-    const { valid, problem, gaps } = await runTest({ submission: folder(), out: join(folder(), 'runs') });
-    assert.deepEqual(
-      [valid, problem, gaps?.[0]?.code, gaps?.[0]?.nodes],
-      ['unknown', undefined, 'disturbed', ['n1']],
-    );
+    return runTest({ submission: folder(), out: join(folder(), 'runs') });
+  }
+
+  for (const [protocol, fields] of [
+    ['HTTP', { model: 'eventual' }],
+    ["Maelstrom's protocol", { transport: 'maelstrom', workload: 'echo' }],
+  ] as const)
+    it(`is unknown, with the output, if a program for ${protocol} kills itself each time`, async () => {
+      const { valid, problem, gaps, warnings } = await runScript('echo $((6 * 7))nd >&2; kill -9 $$', {
+        ...fields,
+        nodes: 1,
+      });
+      assert.deepEqual(
+        [valid, problem, gaps?.[0]?.code, gaps?.[0]?.nodes?.length],
+        ['unknown', undefined, 'disturbed', 1],
+      );
+      assert.match(warnings.join(), /42nd/);
+    });
+
+  it('is not one in which Ordeal kills the other nodes, because one has failed to start', async () => {
+    const script = 'case $HOME in */n1/*) exit 1;; *) sleep 60;; esac';
+    const { problem, disturbances } = await runScript(script, { model: 'eventual', nodes: 3 });
+    assert.deepEqual([problem?.failure?.ending, disturbances], [{ kind: 'exit', code: 1 }, undefined]);
   });
 });
 

@@ -7,6 +7,7 @@ import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import type { DisturbanceWatch } from '../../runtime/process/disturbanceWatch.ts';
 import type { NodeClient } from '../../runtime/process/nodeClient.ts';
+import type { ClusterWatcher } from '../../runtime/process/processDriver.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
 import { hasOwnClient, type BenchSystem } from '../system.ts';
 import { Unresponsive } from '../unresponsive.ts';
@@ -57,9 +58,9 @@ export async function withFreshCluster<T>(
   const delays = config.system === undefined && { latency: network.name };
   const settings = { ...config, seed, ...delays, concurrency: ownClientsMax };
   return withTemporaryFolder(resolve(parent, 'bench-cluster-'), async (folder) => {
-    const started = await target.start(settings, { folder, signal, watcher: watch?.atStart });
-    watch?.follow(started.cluster);
-    const running = withPersistentClients(started);
+    const start = (watcher?: ClusterWatcher): Promise<RunningSystem> =>
+      target.start(settings, { folder, signal, watcher });
+    const running = withPersistentClients(await (watch?.follow(start) ?? start()));
     try {
       const leader = model.leaderless ? null : await waitForLeader(system, running, roster.nodes, signal);
       const isDirect = leader === null || roster.isProxied;

@@ -10,7 +10,6 @@ import { VersionsBehind } from '../staleness/versions.ts';
 import { checkLoad, unchecked, worstOf } from './checkHistory.ts';
 import { isDisturbed } from '../../runtime/process/machineWatch.ts';
 import { runLoad, type LoadOutcome } from './runLoad.ts';
-import { isViolation } from './undisturbed.ts';
 import { withCluster, type Clusters } from './warmClusters.ts';
 import type { BenchSystem } from '../system.ts';
 
@@ -89,7 +88,7 @@ export function bestOf(attempts: readonly LoadOnce[]): LoadOnce {
 
 /** The figures of the repetition, with a violation that the disturbed run showed. */
 export function afterDisturbed(disturbed: LoadOnce, repeated: LoadOnce): LoadOnce {
-  if (!isViolation(disturbed.verdict)) return repeated;
+  if (disturbed.verdict.linearizable !== false) return repeated;
   return { ...repeated, verdict: worstOf([repeated.verdict, disturbed.verdict]) };
 }
 

@@ -20,7 +20,7 @@ import type { BenchVerdict, Capacity, FailureResults, BenchSubject } from '../..
 import { Interrupted } from '../../contract/exit.ts';
 import { overheadOf, withoutDelay } from './overhead.ts';
 import { WarmClusters, type Clusters } from './warmClusters.ts';
-import { isViolation, undisturbed, type Measurement } from './undisturbed.ts';
+import { ofVerdict, undisturbed, type Measurement } from './undisturbed.ts';
 import type { Step } from '../plan/duration.ts';
 import { preflight } from './preflight.ts';
 import { systemOf, type BenchPlan } from '../plan/plan.ts';
@@ -257,8 +257,8 @@ async function measureFaults(
   const guarantee = async (): Promise<void> => {
     const description = message('bench-checking-guarantee', { name });
     state.verdict = await measureStep(steps, workspace, `verdict ${name}`, description, {
+      ...ofVerdict,
       measure: (watched) => verdictOf(system, watched),
-      stands: isViolation,
     });
   };
   if (!sharesMachine(plan, system)) return availability().then(guarantee);

@@ -38,10 +38,15 @@ export async function undisturbed<Result>(
   return measurement.carryOver(first.result, second.result);
 }
 
-/** The judge has already set aside the violations that a disturbance may explain. */
-export function isViolation({ valid, linearizable }: BenchVerdict): boolean {
-  return valid === false || linearizable === false;
-}
+/**
+ * The judge has already set aside the violations that a disturbance may explain. One of linearizability alone leaves the claim
+ * of a weaker system open.
+ */
+export const ofVerdict: Required<Omit<Measurement<BenchVerdict>, 'measure'>> = {
+  stands: ({ valid }) => valid === false,
+  carryOver: ({ linearizable }, repeated) =>
+    linearizable === false ? { ...repeated, linearizable } : repeated,
+};
 
 async function attempt<Result>(
   { measure, stands }: Measurement<Result>,

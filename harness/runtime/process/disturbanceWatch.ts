@@ -11,20 +11,27 @@ import { monotonicNs, watchSuspensions } from './suspensions.ts';
 const reportDelayMs = 300;
 
 export class DisturbanceWatch {
-  /** For the processes, until `follow`. */
-  readonly atStart = watcherOf((node, failure) => {
-    if (!this.isFollowing) this.note(node, failure);
-  });
   private readonly suspensions = watchSuspensions();
   /** Timed by the machine's monotonic clock. */
   private readonly kills: NodeKilled[] = [];
-  private isFollowing = false;
   private startedNs: number | undefined;
 
-  /** From now on, only the exits that this cluster reports count. It leaves out those that a user's own fault has caused. */
-  follow(cluster: Pick<DrivenCluster, 'watch'>): void {
-    this.isFollowing = true;
-    cluster.watch(watcherOf((node, failure) => this.note(node, failure)));
+  /**
+   * Watches the processes of a system while `start` runs. From then on, only the exits that its cluster reports count, which
+   * leaves out those that a user's own fault has caused.
+   */
+  async follow<System extends { readonly cluster: Pick<DrivenCluster, 'watch'> }>(
+    start: (watcher: ClusterWatcher) => Promise<System>,
+  ): Promise<System> {
+    let hasStarted = false;
+    const system = await start(
+      watcherOf((node, failure) => {
+        if (!hasStarted) this.note(node, failure);
+      }),
+    );
+    hasStarted = true;
+    system.cluster.watch(watcherOf((node, failure) => this.note(node, failure)));
+    return system;
   }
 
   /** Waits a moment after a failed request: a test may end there, before the death of the node is known. */

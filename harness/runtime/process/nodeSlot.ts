@@ -393,6 +393,8 @@ export class NodeSlot implements TestedNode {
     const errors = join(this.options.folder, 'stderr.log');
     const output = join(this.options.folder, 'stdout.log');
     const problem = portProblem(this.stderrTail, port, this.options.network?.tablesOf(node));
+    // Closing the cluster kills the nodes that are still starting, as when another one has failed.
+    const failure = this.failureOf(exit?.isUnexpected === true ? exit : null);
     return new NotStarted(
       describeNeverReady({
         place,
@@ -407,7 +409,7 @@ export class NodeSlot implements TestedNode {
         listensOn,
         isUnderFaketime: typeof program.clock === 'object',
       }),
-      { ...this.failureOf(exit), ...(problem === 'taken' && { takenPort: port }) },
+      { ...failure, ...(problem === 'taken' && { takenPort: port }) },
     );
   }
 

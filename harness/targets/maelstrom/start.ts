@@ -35,10 +35,10 @@ export const readyMs = 30_000;
 export async function startMaelstrom(
   { dialect, command, submission, topology, keepsLog = true }: MaelstromOptions,
   config: StartConfig & { readonly nodes: number },
-  { folder, signal }: StartContext,
+  { folder, signal, watcher }: StartContext,
 ): Promise<StartedProgram> {
   // The switchboard keeps the message log, so there is no capture.
-  const context = { folder: resolve(folder), signal };
+  const context = { folder: resolve(folder), signal, watcher };
   const names = Array.from({ length: config.nodes }, (_, at) => nodeId(firstNumber + at));
   const neighbours = neighboursIn(topology, names);
   const clientsPerNode = Math.ceil(config.concurrency / config.nodes);

@@ -112,6 +112,8 @@ describe('the judge of a disturbed run', () => {
       (each) => after(each, run, plan).valid,
     );
     assert.deepEqual(verdicts, [false, 'unknown', 'unknown']);
+    // It may have used up the time in which the reads are repeated.
+    assert.equal(after(suspended(run.history.at(-1)!.timeNs / 1e9 + 0.1), run, plan).valid, 'unknown');
   });
 
   it('does not blame the program for a request that a directed test expected to succeed', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { capacityOf } from '../../../../harness/bench/processes/capacity.ts';
 import { afterDisturbed, type LoadOnce } from '../../../../harness/bench/processes/loadOnce.ts';
-import { undisturbed } from '../../../../harness/bench/processes/undisturbed.ts';
+import { ofVerdict, undisturbed } from '../../../../harness/bench/processes/undisturbed.ts';
 import { WarmClusters, type Clusters } from '../../../../harness/bench/processes/warmClusters.ts';
 import { longEffort } from '../../../../harness/bench/plan/effort.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
@@ -19,13 +19,18 @@ describe('a disturbed measurement', function () {
   const workspace = () => ({ folder: folder(), signal: new AbortController().signal });
   beforeEach(() => (warnings = []));
 
-  /** Returns the number of its attempt. A node gets SIGKILL in the first `kills` of them. */
+  /** Returns the number of its attempt. In the first `kills` of them, a node gets SIGKILL while a second cluster starts. */
   function killedIn(kills: number) {
     let attempts = 0;
-    return ({ watch }: Clusters) => {
+    const system = { cluster: { watch: () => undefined } };
+    return async ({ watch }: Clusters) => {
       const failure = { ending: { kind: 'signal', signal: 'SIGKILL' }, output: '' } as const;
-      if (++attempts <= kills) watch!.atStart.onExited(nodeId(2), '', failure);
-      return Promise.resolve(attempts);
+      await watch!.follow(() => Promise.resolve(system));
+      await watch!.follow((watcher) => {
+        if (++attempts <= kills) watcher.onExited(nodeId(2), '', failure);
+        return Promise.resolve(system);
+      });
+      return attempts;
     };
   }
 
@@ -43,6 +48,16 @@ describe('a disturbed measurement', function () {
       ({ run: { block }, verdict: { valid, linearizable: valid, runs: 0 } }) as LoadOnce;
     assert.deepEqual(afterDisturbed(once(1, false), once(2, true)), once(2, false));
     assert.deepEqual(afterDisturbed(once(1, 'unknown'), once(2, true)), once(2, true));
+  });
+
+  it('checks a weak claim again, and keeps a violation of linearizability', async () => {
+    const attempt = killedIn(1);
+    const measure = async (clusters: Clusters) =>
+      (await attempt(clusters)) === 1
+        ? ({ valid: 'unknown', linearizable: false, runs: 1 } as const)
+        : ({ valid: true, linearizable: 'unknown', runs: 1 } as const);
+    const verdict = await undisturbed({ ...ofVerdict, measure }, workspace(), warn);
+    assert.deepEqual(verdict, { valid: true, linearizable: false, runs: 1 });
   });
 
   it('passes on an error that nothing disturbed', async () => {
