@@ -44,12 +44,12 @@ export const behaviourStyle = `
 #kinds th:first-child{padding-left:0}
 #kinds .errors{white-space:normal;width:44%;max-width:0;padding-left:28px}
 #kinds td.errors{color:var(--muted);font-size:.82rem;vertical-align:middle}
-.errors span{display:inline-block;max-width:100%;margin-right:14px;overflow:hidden;text-overflow:ellipsis;white-space:nowrap;vertical-align:top}
+.errors span{display:inline-block;max-width:100%;padding-right:14px;overflow:hidden;text-overflow:ellipsis;white-space:nowrap;vertical-align:top}
 .remarks{margin:8px 0 0;padding:0 0 0 1.1rem;font-size:.92rem;overflow-wrap:anywhere}
 .turn-list{columns:30rem;column-gap:32px;margin:0;padding:0;list-style-position:outside;font-size:.88rem;line-height:1.35}
 .turn-list li{break-inside:avoid;margin-left:2.2em;padding:2px 0;overflow-wrap:anywhere}
 .turn-list li::marker{font-weight:700}
 .turn-list b{font-weight:600}
 @media (max-width:900px){#picture .wide{display:none}#picture .narrow{display:block}}
-@media (max-width:760px){.tracks{column-gap:6px;font-size:11px}#kinds thead{display:none}#kinds tr{display:grid;grid-template-columns:repeat(4,minmax(0,auto));gap:2px 10px;padding:6px 0;border-top:1px solid var(--line)}#kinds tbody tr :is(th,td,.errors){padding:0;border:0;text-align:left;width:auto;max-width:none;white-space:normal}#kinds tbody :is(th,.errors){grid-column:1/-1}#kinds td[data-name]::before{content:attr(data-name);display:block;color:var(--muted);font-size:.75rem}}
+@media (max-width:760px){.tracks{column-gap:6px;font-size:11px}#kinds thead{display:none}#kinds tr{display:grid;grid-template-columns:repeat(4,minmax(0,auto));gap:2px 10px;padding:6px 0;border-top:1px solid var(--line)}#kinds tbody tr :is(th,td,.errors){padding:0;border:0;text-align:left;width:auto;max-width:none;white-space:normal}#kinds tbody :is(th,.errors){grid-column:1/-1}#kinds .longest{grid-column:span 2}.tracks .moment text{font-size:11px}#kinds td[data-name]::before{content:attr(data-name);display:block;color:var(--muted);font-size:.75rem}}
 @media (forced-colors:active){#picture svg{forced-color-adjust:none}}`;

@@ -46,7 +46,11 @@ export function KindTable({ rows, isTimed }: TableProps): JSX.Element {
           <tr key={row.kind}>
             <th scope="row">{visible(row.kind, 40)}</th>
             {columns.map((column) => (
-              <td key={column} data-name={words.columns[column]}>
+              <td
+                key={column}
+                class={column === 'outage' ? 'longest' : undefined}
+                data-name={words.columns[column]}
+              >
                 {textOf(row, column)}
               </td>
             ))}
