@@ -12,7 +12,7 @@ describe('a run of situations', () => {
   const folder = folderOfCheckedRuns();
   const open = pageOpener();
 
-  it('prints one line for each turn, and names the turns in its timeline', async () => {
+  it('prints one line for each turn, and lists the turns in its report', async () => {
     const flags = '--model raft --nodes 3 --rate 100 --time-limit 15 --faults partition,kill --seed 1';
     const { code, stdout, stderr } = await runCommand(['jepsen', ...flags.split(' '), '--out', folder()]);
     assert.equal(code, 0, stdout + stderr);
