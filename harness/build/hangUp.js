@@ -4,8 +4,10 @@
  */
 import { isatty } from 'node:tty';
 
+/** The `nohup` of macOS redirects only the output. */
+const streams = process.platform === 'darwin' ? [1, 2] : [0, 1, 2];
 /** Asked at the start, because a terminal that has hung up is no longer one. */
-const hasTerminal = [0, 1, 2].some((descriptor) => isatty(descriptor));
+const hasTerminal = streams.some((descriptor) => isatty(descriptor));
 
 /**
  * The signals that ask a command to stop.
