@@ -19,6 +19,7 @@ export const causes = [
   'torn-file',
   'unsynced-write',
   'volatile-state',
+  'replaced-entry',
   'lost-in-failover',
   'no-retransmission',
   'no-read-repair',

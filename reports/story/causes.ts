@@ -103,6 +103,11 @@ const staleRules: readonly Rule<stale.Stale>[] = [
   unsyncedWrite,
   volatileState,
   {
+    cause: 'replaced-entry',
+    evidence: [run.hasLeader, leader.acknowledgedAsFollower, stale.wasNeverRead],
+    vetoes: [stale.followsCrash],
+  },
+  {
     cause: 'minority-write',
     evidence: [
       run.isSingleCopy,
@@ -122,7 +127,7 @@ const staleRules: readonly Rule<stale.Stale>[] = [
     cause: 'lost-in-failover',
     evidence: [stale.isFinal, run.hasLeader, leader.failedAfterWrite],
     mechanism: anyOf(leader.writerWasReplaced, leader.successorLackedIt),
-    vetoes: [stale.wasSeenElsewhere, stale.lostUnderSkew],
+    vetoes: [stale.wasSeenElsewhere, stale.lostUnderSkew, leader.acknowledgedOnReturn],
   },
   {
     cause: 'no-tombstone',
@@ -155,7 +160,7 @@ const staleRules: readonly Rule<stale.Stale>[] = [
   {
     cause: 'lost-in-failover',
     evidence: [run.hasLeader, stale.wasAcknowledged, leader.successorLackedIt],
-    vetoes: [stale.readerHadReturnedIt],
+    vetoes: [stale.readerHadReturnedIt, leader.acknowledgedOnReturn],
   },
   {
     cause: 'lagging-read',

@@ -118,6 +118,14 @@ export const causesEn: Sentences['causes'] = {
       crdt: "check that the node's own updates are on disk before they are acknowledged, and are reloaded at startup",
     },
   },
+  'replaced-entry': {
+    cause:
+      'a leader acknowledged a write after another node had replaced it, and no read returned that write',
+    fix: {
+      any: 'check that a leader which steps down acknowledges none of its open writes, unless it learns that the new leader kept them',
+      raft: 'check that a waiting client is acknowledged only if the entry applied at its index is its own, with the same term',
+    },
+  },
   'lost-in-failover': {
     cause: 'the node that took over as leader had not applied an acknowledged write',
     fix: {

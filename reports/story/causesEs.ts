@@ -122,6 +122,14 @@ export const causesEs: Sentences['causes'] = {
       crdt: 'comprueba que los cambios propios del nodo están en disco antes de confirmarlos, y que se cargan al arrancar',
     },
   },
+  'replaced-entry': {
+    cause:
+      'un líder confirmó una escritura cuando otro nodo ya lo había sustituido, y ninguna lectura la devolvió',
+    fix: {
+      any: 'comprueba que un líder que deja de serlo no confirma sus escrituras pendientes, salvo que sepa que el nuevo líder las conservó',
+      raft: 'comprueba que solo se responde con éxito a un cliente en espera si la entrada aplicada en su índice es la suya, con el mismo término',
+    },
+  },
   'lost-in-failover': {
     cause: 'el nodo que pasó a ser líder no tenía aplicada una escritura confirmada',
     fix: {

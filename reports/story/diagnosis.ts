@@ -1,5 +1,6 @@
 /** Diagnoses one violation: its witness, the relevant fault and the likely cause. */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
+import type { Phrase } from '../../harness/contract/messages/index.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import type { Band } from '../data/bands.ts';
 import type { Finding } from '../messages/finding.ts';
@@ -7,6 +8,7 @@ import { faultAcrossRoles } from './acrossRoles.ts';
 import { causes, type Cause } from './causeNames.ts';
 import { suspicionsOf } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
+import { decidingFactOf } from './decidingFact.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
 import { lossOf } from './loss.ts';
 import { overlappingFaults } from './overlap.ts';
@@ -26,6 +28,8 @@ export interface Diagnosis {
   /** What the message log shows. Only a run's first violation is looked up there. */
   readonly finding?: Finding | undefined;
   readonly cause: Cause | undefined;
+  /** Without a cause: what narrows it down most. */
+  readonly fact?: Phrase | undefined;
   /** Every cause that the record supports. Only the first is stated. */
   readonly observed?: readonly Cause[];
   /** The file that the cause is about. */
@@ -53,7 +57,8 @@ export function diagnose(
         : relevantFaultOf(witness, suspects, loss?.spansManyFaults === true ? undefined : loss);
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
-    const suspicions = suspicionsOf({ ...proof, ...finding, witness, loss, context, states });
+    const violation = { ...proof, ...finding, witness, loss, context, states };
+    const suspicions = suspicionsOf(violation);
     const observed = suspicions.filter(({ isObserved }) => isObserved).map((each) => each.cause);
     const [cause] = observed;
     // Nodes that never exchange a message diverge whatever the faults, and a test of repair only looks through its last ones.
@@ -71,6 +76,7 @@ export function diagnose(
       finding,
       cause: broken === undefined ? cause : `${broken.how}-file`,
       ...(broken && { file: broken.file }),
+      ...(cause === undefined && { fact: decidingFactOf(violation) }),
       observed,
       suspected: suspicions[0]?.cause,
       architecture,

@@ -315,6 +315,7 @@ export function describeViolation(
     ...describeFault(sentences, diagnosis),
     ...boundary,
     ...describeFinding(sentences, diagnosis),
+    ...(diagnosis.fact === undefined ? [] : [phraseIn(diagnosis.fact, sentences.language)]),
   ]
     .map((text) => `${text}.`)
     .join(' ');

@@ -76,6 +76,61 @@ describe('a failover', () => {
   });
 });
 
+describe('a write that a replaced leader acknowledged', () => {
+  const drawing = `
+    p0@n1  |- x: write 23 ------------------|
+    p1@n2          |- y: write 5 -|
+    p2@n2                                        |- x: read -> null -|
+  `;
+  const explained = (...states: readonly NodeState[]) =>
+    explain(drawing, {
+      ...lostWrite,
+      proof: [0, 2],
+      model: 'raft',
+      bands: [band('pause', 'n1', 0.3, 3.2, 'n1')],
+      states,
+    });
+  const takeover = [became('n1', 'leader', -1), became('n2', 'leader', 0.5)];
+
+  it('is blamed on it only if it had stepped down, and never on its successor', () => {
+    assert.equal(explained(...takeover, became('n1', 'follower', 2.9)).cause, 'replaced-entry');
+    const { cause, what } = explained(...takeover);
+    assert.equal(cause, undefined);
+    assert.match(what, /n1 acknowledged the write only after other nodes had gone on without it/);
+  });
+});
+
+describe('a divergence without a cause', () => {
+  const drawing = `
+    p0@n1  |- x: write 1 -|            |- x: read -> 1 -|
+    p1@n2  |- x: write 2 -|            |- x: read -> 2 -|
+  `;
+  const whatWith = (scenario: Scenario) =>
+    explain(drawing, {
+      ...divergence,
+      model: 'leader-follower',
+      bands: [band('partition', 'n1', 0, 2)],
+      ...scenario,
+    }).what;
+
+  it('says that two nodes accepted writes, or that both lead', () => {
+    assert.match(whatWith({}), /Two nodes accepted writes: n\d and n\d each kept/);
+    const states = [became('n1', 'leader', 0), became('n2', 'leader', 0.5)];
+    assert.match(whatWith({ states }), /Both n1 and n2 still took themselves for the leader/);
+  });
+
+  it('says that both values were exchanged', () => {
+    const messages = [
+      sent('n2', 2.1, { key: 'x', value: 1 }),
+      { ...sent('n1', 2.2, { key: 'x', value: 2 }), from: 'n2' },
+    ];
+    assert.match(
+      whatWith({ model: 'raft', messages }),
+      /had got both values, and they still chose differently/,
+    );
+  });
+});
+
 describe('a follower that returns nothing', () => {
   const drawing = `${missedWrite}p2@n1${' '.repeat(30)}|- x: read -> 23 -|`;
   const causeWith = (to: string, indexes: readonly number[]): string | undefined => {

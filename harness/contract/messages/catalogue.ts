@@ -10,6 +10,7 @@ import { circumstanceMessages } from './areas/circumstance.ts';
 import { commandLineMessages } from './areas/commandLine.ts';
 import { debuggerMessages } from './areas/debugger.ts';
 import { decisionMessages } from './areas/decisions.ts';
+import { decidingFactMessages } from './areas/decidingFact.ts';
 import { disturbanceMessages } from './areas/disturbance.ts';
 import { doctorMessages } from './areas/doctor.ts';
 import { edgeCaseMessages } from './areas/edgeCase.ts';
@@ -62,6 +63,7 @@ const entries = {
   ...checkMessages,
   ...circumstanceMessages,
   ...commandLineMessages,
+  ...decidingFactMessages,
   ...disturbanceMessages,
   ...doctorMessages,
   ...edgeCaseMessages,

@@ -4,9 +4,13 @@ import { isBefore, isolationOf, isRead, observationOf } from '../observations.ts
 import { faultNearWrite, hits } from '../relevantFault.ts';
 import type { Observation } from '../witness.ts';
 import type { NodeState } from '../../../harness/contract/trace.ts';
+import type { Case } from './case.ts';
 import { holdersOf, isTraced } from './missing.ts';
 import { hasLeader, isRaft } from './run.ts';
 import type { Stale } from './stale.ts';
+
+/** The end of a fault is recorded once it is confirmed, when the node may already have responded. */
+const recordDelayNs = 250e6;
 
 /** Undefined if the state does not tell. */
 function isLeading({ raft, state }: NodeState): boolean | undefined {
@@ -33,6 +37,35 @@ function newestLeader(atNs: number, { states = [] }: Stale): string | undefined 
     }
   }
   return newest;
+}
+
+/** The nodes whose last state before this time says that they lead. */
+export function leadersAt(atNs: number, { states = [] }: Case): readonly string[] {
+  const latest = new Map(states.filter(({ timeNs }) => timeNs <= atNs).map((state) => [state.node, state]));
+  return [...latest.values()].filter((state) => isLeading(state) === true).map(({ node }) => node);
+}
+
+/** Whether the writer led when the write was sent, and had stepped down for another node when it acknowledged it. */
+export function acknowledgedAsFollower(violation: Stale): boolean {
+  const { newer } = violation.witness;
+  const { startNs, endNs, outcome } = newer.operation;
+  if (outcome !== 'ok' || !leadersAt(startNs, violation).includes(newer.node ?? '')) return false;
+  return ledDuring(newer, violation) === false && newestLeader(endNs, violation) !== newer.node;
+}
+
+/** Whether a fault took the leader away with the write open, others accepted writes, and it acknowledged when it was back. */
+export function acknowledgedOnReturn({ witness: { newer }, context }: Stale): boolean {
+  const { startNs, endNs, outcome } = newer.operation;
+  const outlasted = context.bands.filter(({ toNs }) => startNs < toNs && toNs <= endNs + recordDelayNs);
+  return (
+    outcome === 'ok' &&
+    outlasted.some(
+      (band) =>
+        band.leader === newer.node &&
+        (band.cutOff.includes(newer.node ?? '') || (band.fault === 'pause' && hits(band, newer.node))) &&
+        context.acknowledgedWrite(band.fromNs, Math.min(band.toNs, endNs)),
+    )
+  );
 }
 
 /** Whether the reader led when it responded, in a term that began after the write. It then was elected without that write. */

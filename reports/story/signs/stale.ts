@@ -19,6 +19,7 @@ export const isFinal = ({ witness }: Stale): boolean => witness.order === 'final
 export const isRealTime = ({ witness }: Stale): boolean => witness.order === 'real-time';
 export const winnerHadWallTime = ({ hasWallTime }: Stale): boolean => hasWallTime === true;
 export const wasSeenElsewhere = ({ loss }: Stale): boolean => loss.holders.length > 1;
+export const wasNeverRead = ({ loss }: Stale): boolean => !loss.wasRead;
 export const missesDelete = ({ witness }: Stale): boolean => witness.newer.value === null;
 
 export function returnsOlderValue({ witness }: Stale): boolean {

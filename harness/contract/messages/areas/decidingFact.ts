@@ -1,0 +1,23 @@
+/** What narrows down a violation whose cause is not known. */
+import { entry, type Texts } from '../message.ts';
+
+export const decidingFactMessages = {
+  'fact.writer-was-replaced': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} acknowledged the write only after other nodes had gone on without it`,
+    es: ({ node }) => `${node} confirmó la escritura cuando otros nodos ya habían seguido sin él`,
+  }),
+  'fact.two-leaders': entry<Texts<'one' | 'other'>>({
+    en: ({ one, other }) => `Both ${one} and ${other} still took themselves for the leader`,
+    es: ({ one, other }) => `Tanto ${one} como ${other} seguían considerándose el líder`,
+  }),
+  'fact.values-exchanged': entry<Texts<'one' | 'other'>>({
+    en: ({ one, other }) => `Both ${one} and ${other} had got both values, and they still chose differently`,
+    es: ({ one, other }) => `Tanto ${one} como ${other} tenían ambos valores, y aun así eligieron distinto`,
+  }),
+  'fact.two-writers': entry<Texts<'one' | 'other'>>({
+    en: ({ one, other }) =>
+      `Two nodes accepted writes: ${one} and ${other} each kept the value that it had acknowledged`,
+    es: ({ one, other }) =>
+      `Dos nodos aceptaron escrituras: ${one} y ${other} conservaron cada uno el valor que habían confirmado`,
+  }),
+};
