@@ -2,6 +2,7 @@
  * Turns a program's numbers into those of the Raft paper, whose first entry has index 1. Programs count from 0 or 1, and a
  * number's value before the first entry tells which.
  */
+import type { NodeId } from '../../base/ids.ts';
 import type { Sample } from './facts.ts';
 
 /** A sample in the program's own numbers. Its `terms` start at 1, and omit a placeholder. */
@@ -23,15 +24,22 @@ export interface Numbering {
 
 export const paperNumbering: Numbering = { commitOffset: 0, logOffset: 0 };
 
-/** If all entries carry their indexes, those replace `logFrom`. A log without entries then does not say where it is. */
+/**
+ * If all entries carry their indexes, those replace `logFrom`. A log without entries then does not say where it is. But a log's start
+ * never moves back while its node runs, so it ends before the first entry that the node shows next.
+ */
 export function withOwnIndexes(samples: readonly Shown[]): readonly Shown[] {
   const filled = samples.filter(({ terms }) => terms !== undefined && terms.last > 0);
   if (filled.length === 0 || filled.some(({ firstIndex }) => firstIndex === undefined)) return samples;
-  return samples.map((sample) =>
-    sample.firstIndex === undefined
-      ? { ...sample, terms: undefined }
-      : { ...sample, from: sample.firstIndex },
-  );
+  const nextFilled = new Map<NodeId, Shown>();
+  const placed = samples.toReversed().map((sample): Shown => {
+    if (sample.firstIndex !== undefined) nextFilled.set(sample.node, sample);
+    const next = nextFilled.get(sample.node);
+    if (next?.life !== sample.life) return { ...sample, terms: undefined };
+    const { firstIndex, hasPlaceholder } = next;
+    return { ...sample, from: firstIndex, firstIndex, hasPlaceholder };
+  });
+  return placed.reverse();
 }
 
 /** One of these is the program's. There are several only if the samples leave open what `logFrom` names. */
