@@ -55,11 +55,10 @@ async function recordWhole(subject: SimSubject, task: SimTask): Promise<StoredRu
   const limited = limitedBy(task, subject);
   const attempts = finding.outcome === 'violated' && task.skipsShrinking !== true ? testAttempts : 0;
   const scenario = await shrinkDirected(limited, whole, { plan, simulated }, attempts);
-  const run =
-    scenario === whole
-      ? recordingOf(plan, whole, simulated, trace)
-      : await record(limited, scenario, gradingLimits);
-  return { finding, run };
+  const shrunk = scenario === whole ? undefined : await record(limited, scenario, gradingLimits);
+  // Tracing may have changed the shorter run, and the evidence has to show what is charged.
+  if (shrunk?.trial.kind === finding.trial.kind) return { finding, run: shrunk };
+  return { finding, run: recordingOf(plan, whole, simulated, trace) };
 }
 
 async function shrinkAndRecord(subject: SimSubject, task: SimTask): Promise<StoredRun> {
