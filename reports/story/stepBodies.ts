@@ -40,7 +40,7 @@ export function bodiesOf(
   const told = (name: string, value: Json): boolean =>
     value === invocation.key || (/^val/i.test(name) && [invocation.value, completion?.value].includes(value));
   const rest = (body: Json | undefined): string | undefined => {
-    const fields = Object.entries(fieldsOf(body)).filter(([name, value]) => !told(name, value!));
+    const fields = Object.entries(fieldsOf(body)).filter(([name, value]) => !told(name, value));
     return fields.length === 0 ? undefined : visibleJson(Object.fromEntries(fields), bodyLengthMax);
   };
   return { sent: rest(request?.body), received: rest(request?.response) };

@@ -208,9 +208,10 @@ describe('a user’s test', () => {
     assert.equal((await run({ ...tickets(), setup })).valid, true);
     assert.equal(attempts, 2);
     const failing = (fields: object) => run({ ...tickets(), readySeconds: 0.05, ...fields });
-    await assert.rejects(failing({ setup: () => assert.fail('no table') }), /n1: setup threw: no table/);
-    await assert.rejects(
-      failing({ connect: () => assert.fail('bad password') }),
+    const problemOf = async (fields: object) => (await failing(fields)).problem?.explanation ?? '';
+    assert.match(await problemOf({ setup: () => assert.fail('no table') }), /n1: setup threw: no table/);
+    assert.match(
+      await problemOf({ connect: () => assert.fail('bad password') }),
       /n2: connect threw: bad password/,
     );
   });
