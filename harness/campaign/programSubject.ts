@@ -10,6 +10,7 @@ import { simulateOnModel } from '../targets/reference/functionOnModel.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { runPaths } from '../store/runFolder.ts';
 import { DebuggedRun } from './replay/debuggedRun.ts';
+import { requireScratchSpace } from '../guests/python/language.ts';
 import { ProgramSimulator, type ProgramSetup } from '../guests/simulateProgram.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import { Watchdog } from '../guests/watchdog.ts';
@@ -65,7 +66,14 @@ export async function programSubject(
   const simulate: ProgramSubject['simulateRun'] = async ({ model, config, testFunction }, setup) => {
     try {
       const test = testFunction && (await simulatedFunction(testFunction));
-      return await simulator.simulate(config, rosterOf(model, config.options, config.nodes).all, setup, test);
+      const simulated = await simulator.simulate(
+        config,
+        rosterOf(model, config.options, config.nodes).all,
+        setup,
+        test,
+      );
+      requireScratchSpace();
+      return simulated;
     } catch (error) {
       return rethrowUnsupported(error, options);
     }

@@ -1,7 +1,9 @@
 /** Python, with the user's interpreter and packages. See README.md. */
 import { realpathSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { HarnessError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
+import { freeBytesIn } from '../../runtime/process/diskSpace.ts';
 import { Unsupported, type Guest, type Language, type Machine } from '../machine.ts';
 import { forgetFilesIn, isSharedFolder } from '../nodeFiles.ts';
 import { keepBytecode } from './bytecode.ts';
@@ -29,6 +31,16 @@ export const python: Language = {
     return Object.assign(create, { close: () => close(server) });
   },
 };
+
+/** With less, a write of the last run may have failed, although its files have been removed since. */
+const scratchBytesMin = 2 ** 20;
+
+/** Call it after a run. The nodes' files are real, so a full disk changes what they do. Throws HarnessError. */
+export function requireScratchSpace(): void {
+  for (const { settings } of servers)
+    if (freeBytesIn(settings.scratch) < scratchBytesMin)
+      throw new HarnessError(message('disturbance.scratch-full', { folder: dirname(settings.scratch) }));
+}
 
 /** For a process that goes on after its simulations. Otherwise the servers end with the process. */
 export async function closeForkServers(): Promise<void> {

@@ -29,6 +29,12 @@ export const disturbanceMessages = {
     es: () =>
       'comprueba que la máquina tiene memoria suficiente y que el programa no envía él mismo la señal',
   }),
+  'disturbance.scratch-full': entry<Texts<'folder'>>({
+    en: ({ folder }) =>
+      `${folder} is full, and the simulated nodes keep their files there. Free some space, or set TMPDIR to another folder`,
+    es: ({ folder }) =>
+      `${folder} está llena, y los nodos simulados guardan ahí sus archivos. Libera espacio, o indica otra carpeta en TMPDIR`,
+  }),
   'disturbance.harmless': entry<Texts<'what'>>({
     en: ({ what }) => `${what}, which cannot explain this verdict`,
     es: ({ what }) => `${what}, lo que no puede explicar este veredicto`,
