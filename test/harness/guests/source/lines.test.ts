@@ -29,11 +29,12 @@ function assertValidJson(result: SimResult): void {
   assert.deepEqual(schemaProblems('sim', JSON.parse(campaignJson(result))), []);
 }
 
-/** A failure is stored with output that takes no time, which makes it another run than its seed. */
+/** A failure is stored with fewer steps and with output that takes no time, which makes it another run than its seed. */
 function restoreTimingOfSeed(folder: string): void {
   const file = join(folder, 'scenario.json');
-  const stored = JSON.parse(readFileSync(file, 'utf8')) as { scenario: { hasFreeOutput?: boolean } };
-  delete stored.scenario.hasFreeOutput;
+  const stored = JSON.parse(readFileSync(file, 'utf8')) as { scenario: Record<string, unknown> };
+  delete stored.scenario['hasFreeOutput'];
+  delete stored.scenario['omittedSteps'];
   writeFileSync(file, JSON.stringify(stored));
 }
 
