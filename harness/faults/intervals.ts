@@ -109,7 +109,7 @@ class IntervalReader {
     if (verb !== undefined) this.close(id, op, event);
     if (verb === 'start' && (fault !== awayEvent || nodesIn(fields).length > 0))
       this.begin(id, fault, op, event);
-    if (event.kind === 'node-ready' || event.kind === 'node-not-ready') this.endRestart(event);
+    if (event.kind === 'node-ready' || event.kind === 'node-not-ready') this.endRestart(op, event);
     if (event.kind === 'power-lost' || event.kind === 'members-changed') {
       const draft = this.open.get(identityOf(op.f === 'disk-damaged' ? 'disk' : event.fault, fields));
       if (draft) draft.hasChanged = true;
@@ -151,12 +151,15 @@ class IntervalReader {
     if (takesDown(draft.fault)) this.noteRestarts(draft.nodes, draft, event);
   }
 
-  /** A restart may end after its fault has. */
-  private endRestart(event: FaultEvent & { readonly node: string }): void {
+  /** A restart may end after its fault has. It belongs to the last thing that took the node down. */
+  private endRestart(op: Op, event: FaultEvent & { readonly node: string }): void {
+    if (event.kind === 'node-ready') this.close(identityOf(exited, { node: event.node }), op, event);
     const crash = this.drafts.findLast(
-      ({ fault, nodes, stop }) => takesDown(fault) && stop !== undefined && nodes.includes(event.node),
+      ({ fault, nodes, stop }) =>
+        (fault === exited || (takesDown(fault) && stop !== undefined)) &&
+        (nodes.length === 0 || nodes.includes(event.node)),
     );
-    if (crash === undefined) return;
+    if (crash?.stop === undefined) return;
     crash.toNs = event.timeNs;
     this.noteRestarts([event.node], crash, event);
   }

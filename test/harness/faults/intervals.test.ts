@@ -37,6 +37,18 @@ describe('the intervals of faults', () => {
     assert.deepEqual(backOf(stop, [30, 'start-kill', again], [40, 'stop-kill', again]), [20, 40]);
   });
 
+  it('give a restart to the last exit or crash of its node, not to an earlier kill', () => {
+    const endsOf = (...events: [number, string, Json][]) =>
+      intervalsOf([10, 'start-kill', kill], [20, 'stop-kill', kill], ...events).map(({ toNs }) => toNs);
+    const exit: [number, string, Json] = [40, 'node-exited', { node: 'n2', why: 'exit code 1' }];
+    const ready: [number, string, Json] = [60, 'node-ready', { node: 'n2' }];
+    assert.deepEqual(endsOf(exit, ready), [20, 60]);
+    assert.deepEqual(endsOf(exit, [50, 'heal', {}], ready), [20, 60]);
+    assert.deepEqual(endsOf(exit, [60, 'node-not-ready', { node: 'n2', ...failed }]), [20, 100]);
+    const all = { entry: 1, changed: true };
+    assert.deepEqual(endsOf([40, 'start-restart-all', all], [50, 'stop-restart-all', all], ready), [20, 60]);
+  });
+
   it('include the isolation of a node for the final reads, but no fault whose actions all failed', () => {
     const intervals = intervalsOf(
       [10, 'start-pause', { entry: 0, changed: false, problems: ['gone'] }],
