@@ -8,6 +8,7 @@ import {
   emptyNodes,
   isRead,
   needsMajority,
+  observationOf,
   undisturbedWrites,
   wasMissed,
   wasReplicated,
@@ -56,8 +57,8 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints' | 'membersCh
    * absent, and undefined if the history shows neither.
    */
   readonly wasResent: (fault: Band) => boolean | undefined;
-  /** Whether a write to any key started and succeeded between these times. */
-  readonly acknowledgedWrite: (fromNs: number, toNs: number) => boolean;
+  /** Whether a write to any key started and succeeded between these times, at a node that is not excepted. */
+  readonly acknowledgedWrite: (fromNs: number, toNs: number, except?: readonly string[]) => boolean;
 }
 
 /** With fewer writes outside faults, it may be chance that no other node returned any of them. */
@@ -116,9 +117,14 @@ export function contextOf(
       probes['connections-reset'] === 0 &&
       traffic.every(([name, count]) => name === 'messages-passed' || count === 0),
     mayBypassLinks: system !== undefined || isReplicated === true,
-    acknowledgedWrite: (fromNs, toNs) =>
+    acknowledgedWrite: (fromNs, toNs, except = []) =>
       operations.some(
-        (each) => each.startNs >= fromNs && each.endNs <= toNs && each.outcome === 'ok' && !isRead(each),
+        (each) =>
+          each.startNs >= fromNs &&
+          each.endNs <= toNs &&
+          each.outcome === 'ok' &&
+          !isRead(each) &&
+          !except.includes(observationOf(each).node ?? ''),
       ),
     wasResent: (fault) => {
       if (!resent.has(fault)) resent.set(fault, crosses(fault));

@@ -27,6 +27,11 @@ function ofDivergence(violation: Diverged): Phrase | undefined {
   const writes = violation.ofKey.filter((each) => each.outcome === 'ok' && !isRead(each)).map(observationOf);
   const keepsOwn = ({ node, value }: Observation): boolean =>
     writes.some((write) => write.node === node && write.value === value);
+  // A node that once had the other's value may have passed its write on, as a follower does.
+  const reads = violation.ofKey.filter(isRead).map(observationOf);
+  const returned = (node: string | undefined, { value }: Observation): boolean =>
+    reads.some((each) => each.node === node && each.value === value);
+  if (returned(read.node, other) || returned(other.node, read)) return undefined;
   const hasTwoWriters = hasLeader(violation) && keepsOwn(read) && keepsOwn(other);
   return hasTwoWriters ? message('fact.two-writers', nodes) : undefined;
 }

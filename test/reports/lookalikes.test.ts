@@ -82,14 +82,8 @@ describe('a write that a replaced leader acknowledged', () => {
     p1@n2          |- y: write 5 -|
     p2@n2                                        |- x: read -> null -|
   `;
-  const explained = (...states: readonly NodeState[]) =>
-    explain(drawing, {
-      ...lostWrite,
-      proof: [0, 2],
-      model: 'raft',
-      bands: [band('pause', 'n1', 0.3, 3.2, 'n1')],
-      states,
-    });
+  const paused = { ...lostWrite, proof: [0, 2], model: 'raft', bands: [band('pause', 'n1', 0.3, 3.2, 'n1')] };
+  const explained = (...states: readonly NodeState[]) => explain(drawing, { ...paused, states });
   const takeover = [became('n1', 'leader', -1), became('n2', 'leader', 0.5)];
 
   it('is blamed on it only if it had stepped down, and never on its successor', () => {
@@ -97,6 +91,20 @@ describe('a write that a replaced leader acknowledged', () => {
     const { cause, what } = explained(...takeover);
     assert.equal(cause, undefined);
     assert.match(what, /n1 acknowledged the write only after other nodes had gone on without it/);
+  });
+
+  it('is not said to be late if only its own side went on, or if it answered a read', () => {
+    const bands = [band('partition', 'n1', 0.3, 3.2, 'n1')];
+    const whatOf = (drawn: string): string => explain(drawn, { ...paused, bands }).what;
+    assert.match(whatOf(drawing), /gone on without it/);
+    assert.doesNotMatch(whatOf(drawing.replace('p1@n2', 'p1@n1')), /gone on without it/);
+    assert.doesNotMatch(whatOf(drawing.replace('write 23 --', 'read -> 23 ')), /gone on without it/);
+  });
+
+  it('is not blamed on it if a cas found the value', () => {
+    const found = drawing.replace('|- y: write 5 -|', '|- x: cas [23,5] -|');
+    const states = [...takeover, became('n1', 'follower', 2.9)];
+    assert.notEqual(explain(found, { ...paused, states }).cause, 'replaced-entry');
   });
 });
 
@@ -117,6 +125,23 @@ describe('a divergence without a cause', () => {
     assert.match(whatWith({}), /Two nodes accepted writes: n\d and n\d each kept/);
     const states = [became('n1', 'leader', 0), became('n2', 'leader', 0.5)];
     assert.match(whatWith({ states }), /Both n1 and n2 still took themselves for the leader/);
+  });
+
+  it('counts no leader that has crashed since its last state', () => {
+    const states = [became('n3', 'leader', 0), became('n2', 'leader', 0.5)];
+    const bands = [band('partition', 'n1', 0, 2), band('kill', 'n3', 0.2, 99)];
+    assert.match(whatWith({ states }), /took themselves for the leader/);
+    assert.doesNotMatch(whatWith({ states, bands }), /took themselves for the leader/);
+  });
+
+  it('does not take a follower that passed a write on for a second writer', () => {
+    const passedOn = `
+      p0@n1                    |- x: read -> 2 -|  |- x: write 1 -|     |- x: read -> 1 -|
+      p1@n2  |- x: write 2 -|                                           |- x: read -> 2 -|
+    `;
+    const bands = [band('partition', 'n1', 3, 5.5)];
+    const { what } = explain(passedOn, { ...divergence, model: 'raft', bands, proof: [3, 4] });
+    assert.doesNotMatch(what, /Two nodes accepted writes/);
   });
 
   it('says that both values were exchanged', () => {

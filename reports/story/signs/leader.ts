@@ -1,7 +1,8 @@
 /** Signs of who led during a stale read or a lost write. */
 import { fieldsOf } from '../../../harness/base/json.ts';
+import { forNode } from '../../../harness/faults/intervals.ts';
 import { isBefore, isolationOf, isRead, observationOf } from '../observations.ts';
-import { faultNearWrite, hits } from '../relevantFault.ts';
+import { faultNearWrite, hits, isCrash } from '../relevantFault.ts';
 import type { Observation } from '../witness.ts';
 import type { NodeState } from '../../../harness/contract/trace.ts';
 import type { Case } from './case.ts';
@@ -39,10 +40,15 @@ function newestLeader(atNs: number, { states = [] }: Stale): string | undefined 
   return newest;
 }
 
-/** The nodes whose last state before this time says that they lead. */
-export function leadersAt(atNs: number, { states = [] }: Case): readonly string[] {
+/** The nodes whose last state before this time says that they lead, and that have not crashed since. */
+export function leadersAt(atNs: number, { states = [], context }: Case): readonly string[] {
   const latest = new Map(states.filter(({ timeNs }) => timeNs <= atNs).map((state) => [state.node, state]));
-  return [...latest.values()].filter((state) => isLeading(state) === true).map(({ node }) => node);
+  const crashes = context.bands.filter((band) => isCrash(band) && band.fromNs <= atNs);
+  const isOutdated = ({ node, timeNs }: NodeState): boolean =>
+    crashes.some((band) => hits(band, node) && timeNs < forNode(band, node).toNs);
+  return [...latest.values()]
+    .filter((state) => isLeading(state) === true && !isOutdated(state))
+    .map(({ node }) => node);
 }
 
 /** Whether the writer led when the write was sent, and had stepped down for another node when it acknowledged it. */
@@ -59,11 +65,15 @@ export function acknowledgedOnReturn({ witness: { newer }, context }: Stale): bo
   const outlasted = context.bands.filter(({ toNs }) => startNs < toNs && toNs <= endNs + recordDelayNs);
   return (
     outcome === 'ok' &&
+    !isRead(newer.operation) &&
     outlasted.some(
       (band) =>
         band.leader === newer.node &&
         (band.cutOff.includes(newer.node ?? '') || (band.fault === 'pause' && hits(band, newer.node))) &&
-        context.acknowledgedWrite(band.fromNs, Math.min(band.toNs, endNs)),
+        context.acknowledgedWrite(band.fromNs, Math.min(band.toNs, endNs), [
+          newer.node ?? '',
+          ...band.cutOff,
+        ]),
     )
   );
 }

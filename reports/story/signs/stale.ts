@@ -1,5 +1,6 @@
 /** Signs in a stale read or a lost write. */
 import { heldUntilNs } from '../../data/bands.ts';
+import type { TimedOperation } from '../../data/view.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import { sameValue } from '../../../harness/specs/describe.ts';
 import type { Journey } from '../../messages/journey.ts';
@@ -19,8 +20,17 @@ export const isFinal = ({ witness }: Stale): boolean => witness.order === 'final
 export const isRealTime = ({ witness }: Stale): boolean => witness.order === 'real-time';
 export const winnerHadWallTime = ({ hasWallTime }: Stale): boolean => hasWallTime === true;
 export const wasSeenElsewhere = ({ loss }: Stale): boolean => loss.holders.length > 1;
-export const wasNeverRead = ({ loss }: Stale): boolean => !loss.wasRead;
 export const missesDelete = ({ witness }: Stale): boolean => witness.newer.value === null;
+
+/** A cas that found the value has read it too. */
+export function wasNeverRead({ witness: { newer }, loss, ofKey }: Stale): boolean {
+  const foundIt = ({ operation: { invocation }, outcome }: TimedOperation): boolean =>
+    outcome === 'ok' &&
+    invocation.f === 'cas' &&
+    Array.isArray(invocation.value) &&
+    sameValue((invocation.value as readonly Json[])[0] ?? null, newer.value);
+  return !loss.wasRead && !ofKey.some(foundIt);
+}
 
 export function returnsOlderValue({ witness }: Stale): boolean {
   return !witness.isElement && witness.read.value !== null;
