@@ -6,6 +6,7 @@
 import type { JSX } from 'preact';
 import type { Language } from '../../harness/contract/language.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
+import { forNode } from '../../harness/faults/intervals.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds } from '../data/format.ts';
 import { truncated } from '../data/text.ts';
@@ -104,20 +105,18 @@ function Marks({
   const isNow = ({ fromNs, toNs }: { fromNs: number; toNs: number }): boolean =>
     fromNs <= timeNs && timeNs < toNs;
   const marks = [
-    ...bands
-      .filter(isNow)
-      .flatMap(({ fault, nodes }) =>
-        lanes
-          .filter((lane) => nodes.includes(lane))
-          .map((lane) => (
-            <line
-              key={lane}
-              class="hit"
-              stroke={faults.get(fault)?.color ?? 'gray'}
-              {...along(lanes, lane)}
-            />
-          )),
-      ),
+    ...bands.flatMap((band) =>
+      lanes
+        .filter((lane) => band.nodes.includes(lane) && isNow(forNode(band, lane)))
+        .map((lane) => (
+          <line
+            key={lane}
+            class="hit"
+            stroke={faults.get(band.fault)?.color ?? 'gray'}
+            {...along(lanes, lane)}
+          />
+        )),
+    ),
     ...possessions
       .filter((one) => isNow(one) && hasBegun(one.fromNs) && lanes.includes(one.node))
       .map(({ node }) => <line key={node} class="told" {...along(lanes, node)} />),

@@ -2,6 +2,7 @@
 import type { Language } from '../../harness/contract/language.ts';
 import { roundEvents } from '../../harness/contract/round.ts';
 import { situationEvents } from '../../harness/contract/situation.ts';
+import { forNode } from '../../harness/faults/intervals.ts';
 import { messageFault } from '../../harness/faults/triggered.ts';
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { orElse } from '../../harness/base/orElse.ts';
@@ -92,7 +93,7 @@ export function storyOf(
     .slice(0, lanesMax);
   const startNs = Math.min(endNs, ...arrows.map(({ arrow, timeNs }) => arrow?.sentNs ?? timeNs));
   const bands = run.bands
-    .filter(({ fromNs, toNs }) => fromNs <= endNs && toNs >= startNs)
+    .filter((band) => band.fromNs <= endNs && Math.max(...endsOf(band).keys()) >= startNs)
     .slice(-eventsMax / 2);
   const steps = [...eventSteps(run, bands, startNs, endNs), ...arrows]
     .filter(({ arrow }) => arrow === undefined || (lanes.includes(arrow.from) && lanes.includes(arrow.to)))
@@ -304,26 +305,38 @@ function eventSteps(
         content: value,
       };
     });
-  const edges = bands.flatMap(({ fault, label, shortLabel, fromNs, toNs, index }): Step[] => [
-    {
+  const edges = bands.flatMap((band): Step[] => {
+    const { fault, label, fromNs, index } = band;
+    const name = faultName(fault, language);
+    const start: Step = {
       kind: 'event',
       timeNs: fromNs,
-      label: fault === messageFault ? words.trapStarts : words.starts(faultName(fault, language)),
+      label: fault === messageFault ? words.trapStarts : words.starts(name),
       aside: label.replace(/^one /, ''),
       content: withoutPlaceholders(history.at(index)?.value ?? null),
-    },
-    ...(toNs < endNs
-      ? [
-          {
-            kind: 'event',
-            timeNs: toNs,
-            label: fault === messageFault ? words.trapEnds : words.ends(faultName(fault, language)),
-            aside: shortLabel,
-          } as const,
-        ]
-      : []),
-  ]);
+    };
+    const ends = [...endsOf(band)]
+      .filter(([timeNs]) => timeNs < endNs)
+      .map(([timeNs, aside]): Step => ({
+        kind: 'event',
+        timeNs,
+        label: fault === messageFault ? words.trapEnds : words.ends(name),
+        aside,
+      }));
+    return [start, ...ends];
+  });
   return [...edges, ...others];
+}
+
+/** By time, the names of the nodes for which a fault ended then. */
+function endsOf(band: Band): ReadonlyMap<number, string> {
+  if (band.backNs === undefined || band.nodes.length === 0) return new Map([[band.toNs, band.shortLabel]]);
+  const ends = new Map<number, string>();
+  for (const node of band.nodes) {
+    const { toNs } = forNode(band, node);
+    ends.set(toNs, ends.has(toNs) ? `${ends.get(toNs)} ${node}` : node);
+  }
+  return ends;
 }
 
 /** What a node recorded, and the step from which it is shown. */

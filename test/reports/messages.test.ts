@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import { nodeId } from '../../harness/base/ids.ts';
 import type { Json, JsonObject } from '../../harness/base/json.ts';
 import { anomaliesOf, type FoundAnomaly } from '../../reports/data/anomalies.ts';
 import { historyDataOf, type HistoryData } from '../../reports/data/view.ts';
+import { MessageDiagram } from '../../reports/messages/diagram.tsx';
 import { findLostUpdate } from '../../reports/messages/lostUpdate.ts';
 import { selectTraced } from '../../reports/messages/selection.ts';
 import { storyOf } from '../../reports/messages/story.ts';
@@ -125,6 +128,31 @@ describe('the messages around a violation', () => {
     const file = new URL('golden/messages.txt', import.meta.url);
     if (process.env['REWRITE'] === '1') writeFileSync(file, `${text}\n`);
     assert.equal(`${text}\n`, readFileSync(file, 'utf8'));
+  });
+
+  it('end a kill for each node when that node runs again', () => {
+    const ready = { ...nemesis(950, 'node-ready', []), value: { node: 'n2' } };
+    const view = historyData([
+      ...operation(0, 1, [10, 20], 'add', 7),
+      nemesis(100, 'start-kill', ['n1', 'n2']),
+      nemesis(200, 'stop-kill', ['n1', 'n2']),
+      ...operation(0, 1, [300, 310], 'read', null, []),
+      ready,
+      ...operation(0, 2, [960, 970], 'read', null, []),
+    ]);
+    const operations = new Map(view.operations.map((one) => [one, 0]));
+    const selection = { operations, deliveries: [], omitted: 0, key: 'set', endNs: view.endNs };
+    const story = storyOf({ ...view, find: findIn([]), history: [], results: {} }, selection, {});
+    const ends = story.steps.filter(({ label }) => label === 'kill ends');
+    assert.deepEqual(
+      ends.map(({ timeNs, aside }) => `${aside} at ${timeNs / ms}`),
+      ['n1 at 200', 'n2 at 950'],
+    );
+    const rows = renderToString(h(MessageDiagram, { story, notes: [], faults: new Map() })).split(
+      'class="row',
+    );
+    const shaded = rows.slice(1).map((row) => row.match(/class="hit"/g)?.length ?? 0);
+    assert.deepEqual(shaded, [0, 0, 2, 1, 1, 1, 0, 0, 0]);
   });
 
   it('explain how the value was lost', () => {
