@@ -177,6 +177,12 @@ export function lostWriteOf(
   return write === undefined || sameValue(write.value, read.value) ? undefined : write.operation;
 }
 
+export function including(operation: TimedOperation | undefined, window: ViolationWindow): ViolationWindow {
+  if (operation === undefined || window.shown.includes(operation)) return window;
+  const shown = [...window.shown, operation].sort((a, b) => a.index - b.index);
+  return { ...window, shown, ofKey: Math.max(window.ofKey, shown.length) };
+}
+
 /** A failed release has no effect, so minimising drops it, but it shows why the lock was still held. */
 function withFailedReleases({ minimal, offending }: FoundAnomaly): readonly TimedOperation[] {
   const failed = offending.filter(

@@ -8,13 +8,8 @@ import type { Results } from '../../harness/contract/results.ts';
 import { anomaliesOf, type FoundAnomaly } from '../data/anomalies.ts';
 import { valueInWords } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { viewOf, type ReportView, type TimedOperation } from '../data/view.ts';
-import {
-  lostWriteOf,
-  minimalWindowOf,
-  violationWindowOf,
-  type ViolationWindow,
-} from '../data/violationWindow.ts';
+import { viewOf, type ReportView } from '../data/view.ts';
+import { including, lostWriteOf, minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
 import { fittingEnd, SwimLanes } from '../plots/swimLanes.tsx';
 import type { Witness } from '../story/witness.ts';
 import type { GradeWords } from './words.ts';
@@ -76,12 +71,6 @@ export function Picture({
       {isAssertion(found.anomaly) && <figcaption class="note">{words.lastRequests}</figcaption>}
     </figure>
   );
-}
-
-function including(operation: TimedOperation | undefined, window: ViolationWindow): ViolationWindow {
-  if (operation === undefined || window.shown.includes(operation)) return window;
-  const shown = [...window.shown, operation].sort((a, b) => a.index - b.index);
-  return { ...window, shown, ofKey: Math.max(window.ofKey, shown.length) };
 }
 
 /** The value that a correct system would have returned; undefined if there are many possibilities. */

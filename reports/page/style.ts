@@ -56,6 +56,9 @@ header.undecided{border-top-color:var(--undecided)}
 .advice dt{color:var(--muted)}
 .advice dd{margin:0;overflow-wrap:anywhere}
 .advice ol{margin:.3rem 0;padding:0;columns:19rem}
+.advice .with-bodies{columns:auto}
+.with-bodies li{padding:1px 0}
+.with-bodies code{font-size:.8rem;color:var(--muted)}
 .advice li{margin-left:2.2rem;break-inside:avoid}
 .icon-ground{fill:var(--muted)}
 .icon.valid .icon-ground{fill:var(--good)}

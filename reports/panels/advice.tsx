@@ -8,6 +8,8 @@ import { testRowOf, type TestRow } from '../story/testRow.ts';
 const inlineStepsMax = 8;
 /** A longer list would push the cause and the fix off the screen, so it is folded. */
 const openStepsMax = 24;
+/** The JSON in a step, which may be cut short. It ends with the step, or before the response, as in `, got {`. */
+const bodyPattern = /(\{.*?)(?=, \p{L}+ \{|$)/u;
 
 export function Advice({
   explanation,
@@ -42,12 +44,16 @@ function TestSteps({ test, heading, steps }: TestRow): JSX.Element {
       {`${visible(test, rowLengthMax)}.`}
       <details open={steps.length <= openStepsMax}>
         <summary>{`${heading} ${steps.length}`}</summary>
-        <ol>
+        <ol class={steps.some((step) => bodyPattern.test(step)) ? 'with-bodies' : undefined}>
           {steps.map((step, at) => (
-            <li key={at}>{visible(step, rowLengthMax)}</li>
+            <li key={at}>{withBodiesAsCode(visible(step, rowLengthMax))}</li>
           ))}
         </ol>
       </details>
     </>
   );
+}
+
+function withBodiesAsCode(step: string): readonly (string | JSX.Element)[] {
+  return step.split(bodyPattern).map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>));
 }

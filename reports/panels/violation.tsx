@@ -7,7 +7,14 @@ import type { FaultPlot } from '../data/faultPlots.ts';
 import { capitalised, listed, plural, pluralEs } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import { withRoles, type HistoryView } from '../data/view.ts';
-import { culpritIn, isMutual, minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
+import {
+  culpritIn,
+  including,
+  isMutual,
+  lostWriteOf,
+  minimalWindowOf,
+  violationWindowOf,
+} from '../data/violationWindow.ts';
 import { linkTo } from '../explorer/filter.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { describeOverlap, describeViolation } from '../story/explanation.ts';
@@ -149,7 +156,7 @@ function Diagram({
 }: ViolationProps & { readonly Heading: 'h2' | 'h4' }): JSX.Element {
   const words = useWords(texts);
   const minimal = minimalWindowOf(found);
-  const window = minimal ?? violationWindowOf(view, found);
+  const window = including(lostWriteOf(view, found), minimal ?? violationWindowOf(view, found));
   const { shown, ofKey } = window;
   if (shown.length === 0) return <p class="note">{words.absent}</p>;
   const { key } = found.anomaly;

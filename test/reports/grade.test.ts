@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 import type { Gradebook, GradedTrial } from '../../harness/contract/grading.ts';
 import { message, withCoded } from '../../harness/contract/messages/index.ts';
 import { feedbackOf, itemFeedback } from '../../harness/grading/exports/feedback.ts';
@@ -6,6 +8,8 @@ import { suitesOf } from '../../harness/grading/exports/suites.ts';
 import { historyDataOf, type TimedOperation } from '../../reports/data/view.ts';
 import { renderClass } from '../../reports/grade/class.tsx';
 import { groupsByCause } from '../../reports/grade/causes.ts';
+import { AdviceRow } from '../../reports/panels/advice.tsx';
+import { renderReport } from '../../reports/report.tsx';
 import { languages } from '../../reports/story/languages.ts';
 import { renderSubmission } from '../../reports/grade/submission.tsx';
 import { itemGrade, submissionGrade } from '../harness/grading/exports/grades.ts';
@@ -117,6 +121,11 @@ describe('the page of a submission', () => {
       const trials = items[0]!.trials.map((trial) => ({ ...trial, advice }));
       assert.match(itemFeedback({ ...items[0]!, trials }, 'en'), /Test: t looks for a program that errs$/);
     }
+    const text = 't. Its steps:\ncut off n1\nwrite 1 at n2, sent {"a":"<"}, got {"b":[1,…';
+    assert.match(
+      renderToString(h(AdviceRow, { label: 'Test', text })).replaceAll('&quot;', '"'),
+      /"with-bodies"><li>cut off n1<\/li><li>write 1 at n2, sent <code>{"a":"&lt;"}<\/code>, got <code>{"b":\[1,…<\/code>/,
+    );
     const lost = submissionGrade('eva', items);
     assert.match(renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() }), /k1 was lost/);
   });
@@ -242,6 +251,8 @@ describe('the page of a submission', () => {
       html,
       /class="band-label".*class="bar-label"[^>]*>write .*✗ read → null.*The acknowledged write/s,
     );
+    const page = renderReport(evidence.get('run-1')!);
+    assert.match(page, /id="counterexample".*class="bar-label"[^>]*>write .*✗ read → null.*<\/header>/s);
   });
 
   it('shows a mark below the maximum as a share, and a blocked item apart from a failed one', () => {
