@@ -42,6 +42,7 @@ export interface CheckReportInput {
   /** What went wrong inside the run's cluster. */
   readonly failure?: InternalFailure | undefined;
   readonly failover?: FailoverReport | undefined;
+  readonly account?: Pick<HistoryResults, 'figures' | 'untested' | 'situations'> | undefined;
   readonly warnings?: readonly string[];
   readonly repro?: string | undefined;
   readonly language?: Language | undefined;
@@ -52,7 +53,8 @@ export function renderCheckReport(input: CheckReportInput): string {
   const { plan } = outcome;
   const { timeNs } = outcome.history.events;
   const isTimed = !hasUnknownUnit && hasTimes(timeNs);
-  const zeroNs = isTimed ? zeroOf(timeNs) : 0;
+  // A run's figures and other records count from its own start.
+  const zeroNs = isTimed && input.config === undefined ? zeroOf(timeNs) : 0;
   const timeOf = (index: number): number => (isTimed ? (timeNs[index] ?? 0) - zeroNs : index);
   const results = localized(resultsOf(input), language);
   const checkers = [
@@ -61,8 +63,7 @@ export function renderCheckReport(input: CheckReportInput): string {
     ...plan.always,
   ];
   const view = {
-    // The other records do not follow a history whose times were changed.
-    ...(isTimed && zeroNs === 0 && input.records),
+    ...(isTimed && input.records),
     results,
     ...viewOfColumns(outcome.history, timeOf, describerOf(spec), language),
     isTimed,
@@ -92,6 +93,7 @@ function resultsOf({
   problem,
   failure,
   failover,
+  account,
   warnings = [],
   repro,
 }: CheckReportInput): HistoryResults {
@@ -109,6 +111,7 @@ function resultsOf({
     checkers: Object.fromEntries(withCodedAnomalies(outcome)),
     operations: outcomesOf(history),
     warnings,
+    ...account,
     ...(failover && { failover }),
     ...(repro !== undefined && { repro }),
     ...(failure && { valid: false, internalFailure: failure }),

@@ -6,7 +6,7 @@ import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
 import { message, phrase, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
-import type { Gap, InternalFailure, Problem } from '../contract/results.ts';
+import type { Gap, InternalFailure, Problem, Results } from '../contract/results.ts';
 import type { Anomaly, Validity } from '../contract/verdict.ts';
 import { ignoredColumns, type Mapping } from '../history/tables/mapping.ts';
 import { specNameOf } from '../history/operationNames.ts';
@@ -62,7 +62,11 @@ export interface CheckedFile {
   readonly row: CheckRow;
   readonly input: CheckInput;
   readonly outcome: CheckOutcome;
+  /** Set for a run folder: what its report shows besides the row. */
+  readonly account?: RunAccount;
 }
+
+export type RunAccount = Pick<Results, 'figures' | 'untested' | 'situations'>;
 
 interface Evaluation {
   /** May differ from the original input in its initial state, or in the order of simultaneous events. */

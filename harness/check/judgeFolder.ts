@@ -2,10 +2,12 @@
 import { dirname } from 'node:path';
 import type { RunConfig } from '../contract/config.ts';
 import { message, phrase, phraseOf, phrasesOf, withCoded, type Phrase } from '../contract/messages/index.ts';
-import type { InternalFailure } from '../contract/results.ts';
+import type { InternalFailure, Results } from '../contract/results.ts';
 import { judgement, type ClaimedPlan } from '../results/judge.ts';
+import { untestedFaults } from '../results/untested.ts';
 import { readRecorded, unrecordedGap } from '../store/recorded.ts';
-import { checkedFileOf, millisecondsSince, type CheckedFile } from './evaluate.ts';
+import { readResults } from '../store/runFolder.ts';
+import { checkedFileOf, millisecondsSince, type CheckedFile, type RunAccount } from './evaluate.ts';
 import type { CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
 import { storedModelOf } from './storedRun.ts';
@@ -24,7 +26,14 @@ export function judgeFolder(
   const ignored = options.guarantee === undefined ? null : recorded.failure;
   const facts = ignored === null ? recorded : { ...recorded, failure: null };
   const asked = { ...storedPlanOf(input, config), question: { history, spec, plan } };
-  const effort = { budget: startBudget(operations), isBrief: true, depth };
+  // Only a report asks for all measurements, and that of a run has them after a pass too.
+  const measured =
+    depth.measured === 'when-violated' && !depth.measuresForSummary ? 'always' : depth.measured;
+  const effort = {
+    budget: startBudget(operations),
+    isBrief: true,
+    depth: { ...depth, ...(measured && { measured }) },
+  };
   const found = judgement(asked, facts, effort);
   // Losing its record must not turn a run into a pass.
   const passesAsRun = found.results.valid === true && options.guarantee === undefined;
@@ -36,7 +45,10 @@ export function judgeFolder(
     ...phrasesOf(results, results.warnings),
   ];
   const warnings = [...input.warnings, ...notes.map((note) => phrase`${path}: ${note}`)];
-  const checked = checkedFileOf({ ...input, warnings }, outcome, millisecondsSince(startedMs));
+  const checked = {
+    ...checkedFileOf({ ...input, warnings }, outcome, millisecondsSince(startedMs)),
+    account: accountOf(results, dirname(file)),
+  };
   const { valid, problem, internalFailure, failover } = results;
   const ofHistory = { ...checked.row, ...(failover && { failover }) };
   if (problem === undefined && internalFailure === undefined) return { ...checked, row: ofHistory };
@@ -49,6 +61,16 @@ export function judgeFolder(
     ...(internalFailure && { internalFailure }),
   });
   return { ...checked, row };
+}
+
+/** Which faults a database could have been given depends on the machine that ran it, so only its stored results tell. */
+function accountOf({ figures, untested, situations }: Results, folder: string): RunAccount {
+  const untried = untestedFaults(readResults(folder)?.untriedFaults ?? []);
+  return {
+    ...(figures && { figures }),
+    ...(untested && { untested: [...untested, ...untried] }),
+    ...(situations && { situations }),
+  };
 }
 
 /** A folder does not hold a user's own workload, so the checks that were requested stand for it. */

@@ -26,7 +26,7 @@ export function reportWriter(
     orElse(() => statSync(target).isFile() && statSync(target).size > 0, false)
   )
     throw new UsageError(`--report would overwrite ${target}; give the report a name that ends in .html`);
-  return ({ row, input: { spec, recording }, outcome }) => {
+  return ({ row, input: { spec, recording }, outcome, account }) => {
     const html = renderCheckReport({
       outcome: {
         ...outcome,
@@ -40,6 +40,7 @@ export function reportWriter(
       config: recording.source.config,
       problem: row.problem,
       failover: row.failover,
+      account,
       // A violation in the history stays the subject of the report.
       failure: outcome.valid === false ? undefined : row.internalFailure,
       warnings: [

@@ -7,7 +7,7 @@ const errorsMax = 3;
 /** If no client tries a kind of operation for longer, nothing is known about that time, and an outage ends before it. */
 const idleMaxNs = 1e9;
 /** A time without service is an outage if it lasts this long, and several times as long as the median operation. */
-export const outageMinNs = 250e6;
+const outageMinNs = 250e6;
 const outageMinMedians = 5;
 
 interface Span {
@@ -21,6 +21,11 @@ export interface KindService {
   readonly servedNs: readonly number[];
   /** The times in which clients tried this kind and none was served, in order. */
   readonly outages: readonly Span[];
+}
+
+/** How long a kind of operation with this median must go unserved for an outage. */
+export function shortestOutageNs(medianNs: number): number {
+  return Math.max(outageMinNs, outageMinMedians * medianNs);
 }
 
 /** The rows of the table of operations, with the most frequent kind first. */
@@ -94,7 +99,7 @@ class Tally {
     const { kind, counts, servedNs } = this;
     const ascending = Float64Array.from(this.latenciesNs).sort();
     const [medianNs, p99Ns] = [0.5, 0.99].map((share) => ascending[Math.ceil(share * ascending.length) - 1]);
-    const outages = this.gaps.filter((gap) => lengthOf(gap) >= outageMinMedians * (medianNs ?? 0));
+    const outages = this.gaps.filter((gap) => lengthOf(gap) >= shortestOutageNs(medianNs ?? 0));
     const [longest] = outages.toSorted((a, b) => lengthOf(b) - lengthOf(a));
     const report: KindReport = {
       kind,

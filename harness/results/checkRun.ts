@@ -186,7 +186,9 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     ]),
     repro: reproLine(config, input.model, input.observed, input.defaultFaults === undefined),
   });
-  return { results: isBrief ? results : withAccount(results, input, plan.ledger), outcome };
+  // A stored run may get a report.
+  const hasAccount = !isBrief || input.question !== undefined;
+  return { results: hasAccount ? withAccount(results, input, plan.ledger) : results, outcome };
 }
 
 /** Adds how the system behaved, and what was not tested. */

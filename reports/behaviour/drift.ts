@@ -47,7 +47,7 @@ export function driftOf(history: Iterable<Op>, spec: SequentialSpec, endNs: numb
       own.set(at, Math.max(own.get(at) ?? 0, gauge.read(invocation, op.value, op.node))),
     );
   }
-  const greatest = Math.max(0, ...[...distances.values()].flatMap((own) => [...own.values()]));
+  const greatest = [...distances.values()].reduce((most, own) => Math.max(most, ...own.values()), 0);
   if (greatest === 0 || (gauge instanceof WriteGauge && !gauge.hasSeenWrite)) return undefined;
   const spansOf = (own: ReadonlyMap<number, number>): readonly Distance[] =>
     [...own].map(([at, distance]) => ({

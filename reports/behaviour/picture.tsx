@@ -1,7 +1,7 @@
 /** The whole run in one picture: its situations, who led, who was down or cut off, and when each kind of operation was served. */
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
-import { outageMinNs, type KindService } from '../../harness/checkers/operationKinds.ts';
+import { shortestOutageNs, type KindService } from '../../harness/checkers/operationKinds.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { unionOfSpans, type Span } from '../../harness/faults/intervals.ts';
 import { faultName } from '../data/faultNames.ts';
@@ -167,10 +167,11 @@ function ServiceTrack({
 }: Timed & { readonly service: KindService; readonly isFirst: boolean }): JSX.Element {
   const language = useLanguage();
   const words = behaviourWords[language];
+  const gapMaxNs = Math.max(shortestOutageNs((report.medianMs ?? 0) * 1e6), endNs * resolution);
   const served = unionOfSpans(
     servedNs.map((fromNs, at) => {
       const nextNs = servedNs[at + 1] ?? Infinity;
-      return { fromNs, toNs: nextNs - fromNs <= Math.max(outageMinNs, endNs * resolution) ? nextNs : fromNs };
+      return { fromNs, toNs: nextNs - fromNs <= gapMaxNs ? nextNs : fromNs };
     }),
   );
   return (

@@ -38,16 +38,18 @@ export function remarksOn(view: HistoryView, behaviour: Behaviour): readonly Rem
 
 function outcomeRemarks(
   { results, bands, language = 'en' }: HistoryView,
-  { service }: Behaviour,
+  { service, lanes }: Behaviour,
 ): readonly Remark[] {
   const words = behaviourWords[language];
   const rows = service.map(({ report }) => report);
   const hasErrors = rows.some(({ fail, info, longestOutage }) => fail + info > 0 || longestOutage !== null);
   // The faults of another tool's history are unknown.
   const isAllowed = hasErrors && results.valid === true && results.isRecorded !== true;
+  // The isolation of a node for the final reads is in no band.
+  const hasFaults = bands.length > 0 || lanes.some(({ cutOff }) => cutOff.length > 0);
   return [
     ...(isAllowed
-      ? [{ point: words.errorsAllowed, text: bands.length > 0 ? words.duringFaults : words.withoutFaults }]
+      ? [{ point: words.errorsAllowed, text: hasFaults ? words.duringFaults : words.withoutFaults }]
       : []),
     ...(rows.some(({ refused }) => refused > 0) ? [{ point: words.refusals, text: words.whyRefused }] : []),
   ];

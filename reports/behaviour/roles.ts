@@ -31,15 +31,17 @@ export function periodsOf(
   endNs: number,
 ): readonly Period[] {
   const bands = allBands.filter((band) => hits(band, node)).map((band) => forNode(band, node));
+  const edgesNs = new Set(bands.flatMap(({ fromNs, toNs }) => [fromNs, toNs]));
   const changes = [
-    ...bands.flatMap(({ fromNs, toNs }) => [fromNs, toNs]).map((timeNs) => ({ timeNs, raft: undefined })),
+    ...[...edgesNs].map((timeNs) => ({ timeNs, raft: undefined })),
     ...states.filter((one) => one.node === node),
   ].sort((a, b) => a.timeNs - b.timeNs);
   const periods: Period[] = [];
   let known: RaftState | undefined;
+  let outage: ReturnType<typeof outageAt>;
   for (const [at, { timeNs, raft }] of changes.entries()) {
     const [fromNs, toNs] = [Math.max(0, timeNs), Math.min(endNs, changes[at + 1]?.timeNs ?? endNs)];
-    const outage = outageAt(bands, node, timeNs);
+    if (edgesNs.has(timeNs)) outage = outageAt(bands, node, timeNs);
     known = outage === 'down' ? undefined : (raft ?? known);
     const role = outage ?? (known && (known.role ?? 'running'));
     if (role === undefined || toNs <= fromNs) continue;

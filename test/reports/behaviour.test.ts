@@ -1,5 +1,7 @@
 /** The top of a run's page: what was tested, how the system behaved, and what was not tested. */
 import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Json } from '../../harness/base/json.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { RunSettings } from '../../harness/contract/runOptions.ts';
@@ -7,10 +9,13 @@ import { resultsOf } from '../../harness/engine/results.ts';
 import { specOfWorkload } from '../../harness/generator/workload.ts';
 import { counter } from '../../harness/specs/counter.ts';
 import { register } from '../../harness/specs/register.ts';
+import { createRunFolder } from '../../harness/store/runFolder.ts';
 import { driftOf } from '../../reports/behaviour/drift.ts';
 import { lanesOf } from '../../reports/behaviour/lanes.ts';
 import { viewOf, type ReportInput } from '../../reports/data/view.ts';
 import { renderReport } from '../../reports/report.tsx';
+import { temporaryFolder } from '../e2e/folder.ts';
+import { check, lines } from '../harness/cli/check/inProcess.ts';
 import { play } from '../harness/run/situations/play.ts';
 import { decoded } from './outline.ts';
 import { syntheticRun } from './syntheticRun.ts';
@@ -26,6 +31,7 @@ const trackOf = (header: string, name: string): string =>
   new RegExp(`aria-label="${name}">.*?</svg>`).exec(header)![0];
 
 describe('the header of a pass', () => {
+  const folder = temporaryFolder();
   let raft: ReportInput;
   let eventual: ReportInput;
   before(() => {
@@ -93,6 +99,33 @@ describe('the header of a pass', () => {
     const gaps = [{ code: 'unread-replies', text: 'some replies were unknown' }] as const;
     const header = headerOf({ ...eventual, results: { ...eventual.results, valid: 'unknown', gaps } });
     assert.doesNotMatch(header, /stale|writes lost|are allowed/);
+  });
+
+  it('is the same when its folder is checked again', async () => {
+    const run = createRunFolder(eventual.config, { out: folder(), startedAt: new Date() });
+    run.writeConfig(eventual.config);
+    run.writeResults(eventual.results);
+    writeFileSync(run.paths.history, lines(eventual.history));
+    const page = join(folder(), 'checked.html');
+    assert.doesNotMatch((await check(run.paths.folder, '--report', page)).stdout, /stale/);
+    const remarksIn = (html: string) =>
+      html
+        .split('</header>')[0]
+        .match(/<ul class="remarks".*?<\/ul>/gs)
+        ?.map(decoded)
+        .join('');
+    const remarks = remarksIn(readFileSync(page, 'utf8'));
+    assert.match(remarks ?? '', /reads were stale.*converged.*writes lost.*To test that/s);
+    assert.equal(remarks, remarksIn(renderReport(eventual)));
+  });
+
+  it('draws a slow system as serving between its responses', () => {
+    const run = syntheticRun({ seed: 1, operations: 0, seconds: 10, faults: false, staleRead: false });
+    const history = Array.from({ length: 20 }, (_, index): Op => {
+      const type = index % 2 === 0 ? 'invoke' : 'ok';
+      return { index, timeNs: Math.ceil(index / 2) * 1e9, process: 0, type, f: 'read', value: null };
+    });
+    assert.equal(trackOf(headerOf({ ...run, history }), 'read').match(/class="served"/g)?.length, 1);
   });
 
   it('lists no planned situation as a fault with a time', () => {

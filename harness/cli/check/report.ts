@@ -134,7 +134,8 @@ function reasonsOf(
   if (outcome.valid === false || isStrongestRequested)
     lines.push(...describeLevels(levels, isStrongestRequested, language));
   const staleness = checkers.get('staleness');
-  if (staleness?.valid === true)
+  // After a pass, it is measured only for a report.
+  if (staleness?.valid === true && outcome.valid !== true)
     lines.push(
       `  ${summarizeStaleness(input.recording.hasUnknownUnit === true ? withoutTimes(staleness) : staleness, language)}`,
     );
