@@ -105,7 +105,7 @@ class Tally {
       kind,
       ...counts,
       info: this.invoked - counts.ok - counts.refused - counts.fail,
-      errors: commonest(this.errors),
+      errors: commonestErrors(this.errors),
       medianMs: medianNs === undefined ? null : inMs(medianNs),
       p99Ms: p99Ns === undefined ? null : inMs(p99Ns),
       longestOutage: longest ? { atMs: inMs(longest.fromNs), ms: inMs(lengthOf(longest)) } : null,
@@ -121,7 +121,7 @@ class Tally {
 }
 
 /** Errors that differ only in words with digits, such as a key or a node, count as one. A leading status is kept. */
-function commonest(errors: ReadonlyMap<string, number>): KindReport['errors'] {
+export function commonestErrors(errors: ReadonlyMap<string, number>): KindReport['errors'] {
   const groups = new Map<string, KindReport['errors'][number]>();
   for (const [error, count] of errors) {
     const pattern = error.replaceAll(/\w+/g, (word, at) => (at > 0 && /\d/.test(word) ? '…' : word));

@@ -5,6 +5,7 @@ import { errorText } from '../../reports/data/outcomes.ts';
 import { truncated } from '../../reports/data/text.ts';
 import type { Language } from '../contract/language.ts';
 import type { KindReport, Results } from '../contract/results.ts';
+import type { Validity } from '../contract/verdict.ts';
 import { summaryWords } from './summaryWords.ts';
 
 /** The report has the rest. */
@@ -20,9 +21,24 @@ export function behaviourLines(results: Results, language: Language): readonly s
     return [
       `  ${outcomesText({ ...operations, refused: mismatches, fail: operations.fail - mismatches }, language)}`,
     ];
-  return [...tableLines(byKind, language), ...errorLines(results, byKind, language)].map(
-    (line) => `  ${line}`,
-  );
+  const hasFaults = Object.values(results.faults).some(({ injected }) => injected > 0);
+  return kindLines(byKind, { valid: results.valid, hasFaults }, language);
+}
+
+/** The rows of a campaign have no latencies. */
+type Row = Pick<KindReport, 'kind' | 'errors'> &
+  Outcomes &
+  Partial<Pick<KindReport, 'medianMs' | 'p99Ms'>> & {
+    readonly longestOutage: { readonly ms: number } | null;
+  };
+
+interface Circumstances {
+  readonly valid: Validity;
+  readonly hasFaults: boolean;
+}
+
+export function kindLines(rows: readonly Row[], run: Circumstances, language: Language): readonly string[] {
+  return [...tableLines(rows, language), ...errorLines(run, rows, language)].map((line) => `  ${line}`);
 }
 
 type Outcomes = Pick<KindReport, 'ok' | 'refused' | 'fail' | 'info'>;
@@ -39,15 +55,15 @@ function outcomesText(outcomes: Outcomes, language: Language): string {
     .join(', ');
 }
 
-function tableLines(rows: readonly KindReport[], language: Language): readonly string[] {
+function tableLines(rows: readonly Row[], language: Language): readonly string[] {
   const { columns, none } = behaviourWords[language];
   const outcomes = outcomesIn(rows);
-  const headings = (['kind', ...outcomes, 'median', 'p99', 'outage'] as const).map((name) => columns[name]);
-  const cellsOf = (row: KindReport): readonly string[] => [
+  const latencies = rows.some((row) => 'medianMs' in row) ? (['median', 'p99'] as const) : [];
+  const headings = (['kind', ...outcomes, ...latencies, 'outage'] as const).map((name) => columns[name]);
+  const cellsOf = (row: Row): readonly string[] => [
     truncated(row.kind, kindLengthMax),
     ...outcomes.map((outcome) => count(row[outcome], language)),
-    milliseconds(row.medianMs, language),
-    milliseconds(row.p99Ms, language),
+    ...latencies.map((name) => milliseconds(row[`${name}Ms`] ?? null, language)),
     row.longestOutage === null ? none : milliseconds(row.longestOutage.ms, language),
   ];
   const lines = aligned([headings, ...rows.slice(0, rowsMax).map(cellsOf)], '  ', (column) => column > 0);
@@ -55,8 +71,8 @@ function tableLines(rows: readonly KindReport[], language: Language): readonly s
 }
 
 function errorLines(
-  { valid, faults }: Results,
-  rows: readonly KindReport[],
+  { valid, hasFaults }: Circumstances,
+  rows: readonly Row[],
   language: Language,
 ): readonly string[] {
   const words = summaryWords[language];
@@ -68,7 +84,6 @@ function errorLines(
     .slice(0, errorsMax)
     .map(([error]) => `"${truncated(errorText(error, language), errorLengthMax)}"`);
   if (commonest.length === 0) return [];
-  const hasFaults = Object.values(faults).some(({ injected }) => injected > 0);
   const meaning = hasFaults ? words.errorsAllowed : words.errorsUnexplained;
   return [`${valid === true ? meaning : words.errors}: ${commonest.join(', ')}`];
 }

@@ -178,7 +178,11 @@ function unknownLines(results: Results, language: Language, alreadyShown: readon
 }
 
 /** `team-7 (quorum)`, `raft`, `redis 7.0.15`. */
-function systemName({ submission, model, system }: Results): string {
+export function systemName({
+  submission,
+  model,
+  system,
+}: Pick<Results, 'submission' | 'model' | 'system'>): string {
   if (system !== undefined) return [model, system.version ?? ''].join(' ').trim();
   return submission === undefined ? model : `${visible(submission)} (${model})`;
 }

@@ -1,5 +1,6 @@
 /** What a run leaves untested of its system's claim, and how to test it. It never affects the verdict. */
 import { testsReferenceModel } from '../contract/config.ts';
+import type { FailoverReport } from '../contract/failover.ts';
 import { listOf, message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Ledger, Results, Untested } from '../contract/results.ts';
 import type { FaultKind } from '../contract/system.ts';
@@ -36,16 +37,28 @@ type Findings = Pick<Results, 'failover' | 'situations'> & {
   readonly guarantee: Pick<Results['guarantee'], 'instead'>;
 };
 
-/** For one run, or for a campaign with the sum of its ledgers. A directed test claims nothing beyond its steps. */
+/** For one run. A directed test claims nothing beyond its steps. */
 export function untestedIn(run: Run, ledger: Ledger, findings: Findings): readonly Untested[] {
   if (run.config.test !== undefined) return [];
   return [
-    ...untestedFailover(findings),
+    ...untestedFailover(findings.failover, message('to-test-failover-by-default')),
     ...untestedSyncs(run),
     // What a database can be given depends on its machine (engine/run.ts).
     ...(run.config.system === undefined ? untestedFaults(claimedFaults(run, ledger)) : []),
     ...untestedSituations(findings),
     ...untestedLevels(run, findings),
+  ];
+}
+
+/** The part of that list which no choice of faults or of their timing changes. A campaign finds the rest over all its seeds. */
+export function untestedBySettings(run: Run, findings: Findings): readonly Untested[] {
+  const unchecked = Object.entries(findings.guarantee.instead ?? {}).flatMap(([level, checks]) =>
+    checks.length === 0 && !needsOtherObjects(level) ? [level] : [],
+  );
+  return [
+    ...untestedSyncs(run),
+    ...untestedLevels(run, findings),
+    ...(unchecked.length > 0 ? [entry('levels', unchecked.join(', '), message('to-test-levels'))] : []),
   ];
 }
 
@@ -102,12 +115,17 @@ function untestedSyncs({ config: { submission, maelstrom, faults } }: Run): read
   return [entry('syncs', message('untested-disk'), message('to-test-syncs'))];
 }
 
-function untestedFailover({ failover }: Findings): readonly Untested[] {
+/** `byTiming` is the remedy if only the faults or their timing stood in the way. */
+export function untestedFailover(
+  failover: FailoverReport | undefined,
+  byTiming: Phrase,
+): readonly Untested[] {
   const reason = failover?.untested;
   // A system with a fixed leader claims no failover, and one that kept its leader was tested.
   if (reason === undefined || reason === 'fixed-leader' || reason === 'kept') return [];
-  const remedy = reason === 'one-writer' || reason === 'no-leader' ? reason : 'by-default';
-  return [entry('failover', message('untested-failover'), message(`to-test-failover-${remedy}`))];
+  const how =
+    reason === 'one-writer' || reason === 'no-leader' ? message(`to-test-failover-${reason}`) : byTiming;
+  return [entry('failover', message('untested-failover'), how)];
 }
 
 function untestedSituations({ situations = {} }: Findings): readonly Untested[] {

@@ -16,9 +16,12 @@ export function passHeadline(
 ): string {
   const { judged, instead = {} } = guarantee;
   const checks = judged.length > 0 ? strongest(testedLevels(judged)) : Object.values(instead).flat();
+  return languages[language].headline.clean(ok + fail + info, headlineNames(checks, language));
+}
+
+/** As many as a headline has room for. */
+export function headlineNames(checks: readonly string[], language: Language): readonly string[] {
   const names = [...new Set(checks.map((check) => checkName(check, language)))];
   const first = names.slice(0, namesMax - 1);
-  const shown =
-    names.length > namesMax ? [...first, `${names.length - first.length} ${more[language]}`] : names;
-  return languages[language].headline.clean(ok + fail + info, shown);
+  return names.length > namesMax ? [...first, `${names.length - first.length} ${more[language]}`] : names;
 }

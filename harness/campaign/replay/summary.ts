@@ -12,7 +12,8 @@ import type { Stage } from './retries.ts';
 
 /** The totals and the hash are those of the scenario, so that they can be compared. The verdict is that of all runs. */
 export function replaySummary(stages: readonly Stage[], isStopped: boolean, hasFinalReads: boolean): Summary {
-  const own = summaryOf(trialsOf(stages, 'scenario'));
+  // A replay claims nothing beyond its scenario.
+  const { account: _, ...own } = summaryOf(trialsOf(stages, 'scenario'));
   const { valid, gaps, firstUnknown, notInjected } = summaryOf(countedRuns(stages, hasFinalReads));
   const failing = reportedRun(stages);
   return withCoded({

@@ -11,6 +11,7 @@ import {
   type Phrase,
 } from '../../contract/messages/index.ts';
 import { TraceHash } from '../../simulator/traceHash.ts';
+import { AccountTally, type Account } from './account.ts';
 import { GaveUpTally, isGaveUp } from './gaveUp.ts';
 import type { Trial } from './trial.ts';
 import type { Gap } from '../../contract/results.ts';
@@ -45,6 +46,8 @@ export interface Summary extends Coded {
   readonly notInjected: readonly string[];
   /** Over all seeds. Absent for leaderless systems. */
   readonly failover?: FailoverReport;
+  /** Only for a pass of seeds with random faults. */
+  readonly account?: Account;
   /** What the verdicts of some seeds do not cover. */
   readonly caveats: readonly string[];
   /** What held in the seeds that passed. */
@@ -73,6 +76,7 @@ export class Tally {
   private readonly gaveUp = new GaveUpTally();
   private readonly invariants = new Set<string>();
   private readonly statements = new StatementTally();
+  private readonly accounts = new AccountTally();
   private failover: FailoverReport | undefined;
   private checked: Checked | undefined;
   private totals = noRuns;
@@ -93,6 +97,9 @@ export class Tally {
     for (const file of trial.statements ?? []) this.statements.add(file);
     if (trial.failover) this.failover = combinedFailover(this.failover, trial.failover);
     if (trial.checked) this.checked = unionOf(this.checked, trial.checked);
+    if (trial.account) this.accounts.addOperations(trial.account);
+    if (trial.account && trial.outcome === 'passed')
+      this.accounts.addPass(trial.account, trial.faults?.injected ?? []);
     this.operations += trial.operations;
     this.virtualMs += trial.virtualMs ?? 0;
     if (trial.outcome === 'failed') this.failures.push(trial);
@@ -123,6 +130,7 @@ export class Tally {
     const { totals, firstUnknown: first } = this;
     const { valid, gaps } = verdictOfRuns(totals);
     const neverRan = this.failures.length === 0 ? this.statements.neverRan() : [];
+    const account = valid === true ? this.accounts.account(this.failover) : undefined;
     return withCoded({
       valid,
       seeds: this.hashes.size,
@@ -136,6 +144,7 @@ export class Tally {
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
       notInjected: notInjectedIn(totals.evidence),
       ...(this.failover && { failover: this.failover }),
+      ...(account && { account }),
       caveats: [...this.sortedCaveats(), ...this.gaveUp.caveats, ...vacuousCaveats(this.firstVacuous)],
       ...(this.checked && { checked: this.checked }),
       ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),

@@ -30,6 +30,7 @@ import { simulate, type RunSetup, type Simulated, type SimulationSetup } from '.
 import type { Trace } from '../../simulator/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
+import { seedAccount, type SeedAccount } from './account.ts';
 import { isAboutResponses } from './gaveUp.ts';
 import { outcomeOfRun } from './outcome.ts';
 import { isScripted, planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
@@ -98,6 +99,8 @@ export interface Trial extends Coded {
   /** The witnesses that the campaign needs of all its seeds together. */
   readonly ledger?: Ledger;
   readonly failover?: FailoverReport;
+  /** Set in a campaign unless it failed, except in the shards of older releases. */
+  readonly account?: SeedAccount;
   /** What the verdict does not cover, such as replicas that could not be compared. */
   readonly caveats?: readonly string[];
   /** Set if it passed, except in the shards of older releases. */
@@ -201,6 +204,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     faults,
     ...(results.ledger && { ledger: pooledIn(results.ledger) }),
     ...(results.failover && { failover: results.failover }),
+    ...(plan.inCampaign && outcome !== 'failed' && { account: seedAccount(plan, history, results) }),
     ...(caveats.length > 0 && { caveats }),
     ...(sampled && { invariants: sampled.invariants }),
     outcome,

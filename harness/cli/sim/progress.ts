@@ -8,6 +8,7 @@ import { commandIn } from '../../text/commandIn.ts';
 import { spelled } from '../spelling.ts';
 import { canRepaint, printNote, showStatus } from '../terminal.ts';
 import { warningLine } from '../words.ts';
+import { kindText } from './summary.ts';
 import { simWords } from './words.ts';
 
 export function progressPrinter(
@@ -41,7 +42,7 @@ function firstFailureLines(failure: SimFailure, language: Language): readonly st
   const { seed, kind, explanation, repro } = failure;
   const [headline = ''] = phraseIn(phraseOf(failure, explanation), language).split('\n');
   return [
-    `${simWords[language].progress.firstFailure(seed)}: ${kind}`,
+    `${simWords[language].progress.firstFailure(seed)}: ${kindText(kind!, language)}`,
     `  ${headline}`,
     `  ${commandIn(spelled(repro), language)}`,
   ];

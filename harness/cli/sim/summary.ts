@@ -1,7 +1,11 @@
 /** Prints the result of a campaign, as text or as JSON. */
 import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
+import { testedLevels } from '../../../reports/data/claim.ts';
+import { invariantName } from '../../../reports/story/invariantNames.ts';
+import { headlineNames } from '../../../reports/story/pass.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
+import { guarantees } from '../../contract/guarantee.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import { stallKind } from '../../contract/results.ts';
@@ -14,6 +18,9 @@ import {
   type SimFailure,
   type SimResult,
 } from '../../campaign/result.ts';
+import type { Account } from '../../campaign/trials/account.ts';
+import { withoutUntestedWarnings } from '../../results/untested.ts';
+import { strongest } from '../../verdict/levels.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { failoverLines } from '../../../reports/data/failover.ts';
@@ -23,6 +30,7 @@ import { explanationLines, heldLine, marked } from '../summary.ts';
 import { print } from '../terminal.ts';
 import { commandLine, eventsLine, reportLine, sharedWords, warningLine } from '../words.ts';
 import { unstyled } from '../wrap.ts';
+import { behavedLines, notInjectedLines, testedLines, untestedLines } from './account.ts';
 import { replayHeadline, triedLines } from './tried.ts';
 import { neverRanLines, sourceLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
@@ -62,43 +70,80 @@ export function campaignFields(result: SimResult): object {
   };
 }
 
-/** The verdict, the first failures, then the totals. */
+/** The verdict, then the account of a pass, or else the first failures and the totals. */
 export function campaignSummary(given: SimResult, language: Language = 'en'): string {
-  const words = simWords[language];
-  const result = localized(given, language);
+  const result = localized(withoutUntestedCaveats(given), language);
   if (result.playground) return playgroundSummary(result, result.playground, language);
-  const { seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, notInjected, caveats } =
-    result;
-  const details = [
-    ...(result.replay ? triedLines(result.replay, language).map((line) => `  ${line}`) : []),
-    ...failureLines(result, language).map((line) => `  ${line}`),
-    ...whyUnknown(result, language)
-      .slice(result.valid === 'unknown' ? 1 : 0)
-      .map((why) => `  ${why}`),
-    ...(result.valid === true && result.checked ? [heldLine(result.checked, language)] : []),
-    ...(notInjected.length > 0 && failures.length === 0
-      ? [`  ${words.campaign.notInjected}: ${notInjected.join(', ')}`]
-      : []),
-    ...(result.replay ? [] : failoverLines(result, language)),
-    ...(result.invariants ? [`  ${sharedWords[language].invariants}: ${result.invariants.join(', ')}`] : []),
-    ...(result.valid === true && !result.replay ? neverRanLines(result.neverRan ?? [], language) : []).map(
-      (line) => `  ${line}`,
-    ),
-    ...caveats.map((caveat) => `  ${warningLine(caveat, language)}`),
+  const { account, failures, hash } = result;
+  const details = account ? accountLines(result, account, language) : findingLines(result, language);
+  const stored = failures.flatMap((failure) => storedLines(failure, result, language));
+  const lines = [...details, ...stored, `hash ${hash}`, ''];
+  // Explanations quote the program, which may print terminal escapes.
+  return `${headline(result, language)}\n${legible(lines.join('\n'))}`;
+}
+
+function withoutUntestedCaveats(result: SimResult): SimResult {
+  const { caveats, coded = [], account } = result;
+  const { warnings } = withoutUntestedWarnings({
+    warnings: caveats,
+    coded,
+    untested: account?.untested ?? [],
+  });
+  return { ...result, caveats: warnings };
+}
+
+function accountLines(result: SimResult, account: Account, language: Language): readonly string[] {
+  return [
+    ...testedLines(result, account, language),
+    ...heldLines(result, language),
+    ...behavedLines(result, account, language),
+    ...untestedLines(account, language),
+    ...closingLines(result, language),
   ];
+}
+
+/** For a result without an account: a failure, an unknown verdict, a replay, or the shards of an older release. */
+function findingLines(result: SimResult, language: Language): readonly string[] {
+  const words = simWords[language];
+  const { valid, replay, seeds, failures, unknown, vacuous, operations, seedsPerMinute, notInjected } =
+    result;
   const counts = [
     words.campaign.seeds(seeds),
     sharedWords[language].operations(operations),
     words.speed(seedsPerMinute),
-    words.campaign.checked(result.passed + failures.length),
     ...(unknown > 0 ? [words.unknown(unknown)] : []),
     ...(vacuous > 0 ? [words.campaign.vacuous(vacuous)] : []),
   ];
-  const totals = result.replay ? [] : [`  ${counts.join(', ')}`];
-  const stored = failures.flatMap((failure) => storedLines(failure, result, language));
-  const lines = [...details, ...totals, ...stored, `hash ${hash}`, ''];
-  // Explanations quote the program, which may print terminal escapes.
-  return `${headline(result, language)}\n${legible(lines.join('\n'))}`;
+  return [
+    ...(replay ? triedLines(replay, language).map((line) => `  ${line}`) : []),
+    ...failureLines(result, language).map((line) => `  ${line}`),
+    ...whyUnknown(result, language)
+      .slice(valid === 'unknown' ? 1 : 0)
+      .map((why) => `  ${why}`),
+    ...heldLines(result, language),
+    ...(failures.length === 0 ? notInjectedLines(notInjected, language) : []),
+    ...(replay ? [] : failoverLines(result, language)),
+    ...(result.invariants ? [`  ${sharedWords[language].invariants}: ${result.invariants.join(', ')}`] : []),
+    ...closingLines(result, language),
+    ...(replay ? [] : [`  ${counts.join(', ')}`]),
+  ];
+}
+
+/** The checks that passed, unless the headline says it all. */
+function heldLines(result: SimResult, language: Language): readonly string[] {
+  const { valid, checked, replay } = result;
+  if (valid !== true || checked === undefined) return [];
+  const areAllNamed = passedNames(result, language).length === testedLevels(checked.checks).length;
+  const isInHeadline = !replay && areAllNamed && checked.inPart.length === 0;
+  return isInHeadline ? [] : [heldLine(checked, language)];
+}
+
+function closingLines(
+  { valid, replay, neverRan = [], caveats }: SimResult,
+  language: Language,
+): readonly string[] {
+  const unreached = valid === true && !replay ? neverRanLines(neverRan, language) : [];
+  return [...unreached, ...caveats.map((caveat) => warningLine(caveat, language))].map((line) => `  ${line}`);
 }
 
 /** By kind. */
@@ -114,13 +159,19 @@ function failureLines(result: SimResult, language: Language): readonly string[] 
     const more = group.seeds.length - shown.length;
     return [
       ...shown.flatMap((failure) => [
-        `${words.seed(failure.seed)} (${failure.profile}): ${failure.kind}`,
+        `${words.seed(failure.seed)} (${words.campaign.inProfile(failure.profile)}): ${kindText(group.kind, language, group.isSeenByClients)}`,
         ...briefLines(failure, result).map((line) => `  ${line}`),
         `  ${commandIn(failure.repro, language)}`,
       ]),
       ...(more > 0 ? [words.campaign.more(more)] : []),
     ];
   });
+}
+
+/** Alone, the name of a guarantee or an invariant reads as if it had held. */
+export function kindText(kind: string, language: Language, isSeenByClients = false): string {
+  const isRule = guarantees.some((level) => level === kind) || invariantName(kind, 'en') !== kind;
+  return isSeenByClients || isRule ? simWords[language].campaign.violates(kind) : kind;
 }
 
 /** A stall lists every node, which is done once, for the run that is stored. */
@@ -223,6 +274,13 @@ function headline(result: SimResult, language: Language): string {
     return marked(valid, `${words.campaign.unknown}: ${whyUnknown(result, language)[0]}`);
   if (result.replay) return marked(valid, replayHeadline(result.replay, language));
   return valid
-    ? marked(valid, words.campaign.passed(passed))
+    ? marked(valid, words.campaign.passed(passed, passedNames(result, language)))
     : marked(valid, words.campaign.failed(failures.length, seeds));
+}
+
+/** Leaves out the guarantees that follow from another. */
+function passedNames({ checked }: SimResult, language: Language): readonly string[] {
+  const checks = testedLevels(checked?.checks ?? []);
+  const levels = guarantees.filter((level) => checks.includes(level));
+  return headlineNames(levels.length > 0 ? strongest(levels) : checks, language);
 }

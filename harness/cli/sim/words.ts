@@ -1,11 +1,11 @@
 /** The words of `sim`. */
-import { plural, pluralEs } from '../../../reports/data/format.ts';
+import { capitalised, listed, plural, pluralEs } from '../../../reports/data/format.ts';
 import type { ByLanguage } from '../../contract/language.ts';
 
 const english = {
   seed: (seed: number): string => `seed ${seed}`,
   speed: (perMinute: number): string => `${perMinute} seeds/min`,
-  unknown: (count: number): string => `${count} unknown`,
+  unknown: (count: number): string => `${count} without a verdict`,
   progress: {
     range: (first: number, last: number): string => `seeds ${first} to ${last}`,
     profile: 'profile',
@@ -21,14 +21,22 @@ const english = {
   },
   campaign: {
     noViolation: 'no violation found',
-    passed: (seeds: number): string => `no violation found in ${plural(seeds, 'seed')}`,
+    passed: (seeds: number, checks: readonly string[]): string =>
+      `${checks.length === 0 ? '' : `${capitalised(listed(checks))}: `}no violation found in ${plural(seeds, 'seed')}`,
+    onNodes: (subject: string, sizes: string, largest: number): string =>
+      `${subject}, on ${sizes} ${largest === 1 ? 'node' : 'nodes'}`,
+    runs: (seeds: number): string => `${plural(seeds, 'simulated run')} (one per seed)`,
+    noFaults: 'none',
+    refusals: 'a refusal is no failure: the condition was false, as when a cas finds another value',
+    staleAllowed: 'reads may be stale, which the tested guarantee allows',
+    inProfile: (profile: string): string => `profile ${profile}`,
+    violates: (rule: string): string => `violates ${rule}`,
     failed: (failures: number, seeds: number): string => `${failures} of ${plural(seeds, 'seed')} failed`,
     unknown: 'verdict unknown',
     noVerdict: (seed: number): string => `seed ${seed} has no verdict`,
     more: (count: number): string => `… and ${count} more`,
-    notInjected: 'not injected',
+    notInjected: 'faults not injected',
     seeds: (count: number): string => plural(count, 'seed'),
-    checked: (count: number): string => `${count} checked`,
     vacuous: (count: number): string => `${count} with nothing to check`,
     moves: (count: number): string => `${plural(count, 'move')} from the playground`,
     catches: (mistake: string): string => `This test catches a program that ${mistake}.`,
@@ -104,7 +112,15 @@ const spanish: typeof english = {
   },
   campaign: {
     noViolation: 'ninguna violación',
-    passed: (seeds) => `ninguna violación en ${pluralEs(seeds, 'semilla')}`,
+    passed: (seeds, checks) =>
+      `${checks.length === 0 ? '' : `Cumple ${listed(checks, 'es')}: `}ninguna violación en ${pluralEs(seeds, 'semilla')}`,
+    onNodes: (subject, sizes, largest) => `${subject}, en ${sizes} ${largest === 1 ? 'nodo' : 'nodos'}`,
+    runs: (seeds) => `${pluralEs(seeds, 'ejecución simulada', 'ejecuciones simuladas')} (una por semilla)`,
+    noFaults: 'ninguno',
+    refusals: 'un rechazo no es un error: la condición era falsa, como cuando un cas encuentra otro valor',
+    staleAllowed: 'puede haber lecturas obsoletas, lo que la garantía probada permite',
+    inProfile: (profile) => `perfil ${profile}`,
+    violates: (rule) => `no cumple ${rule}`,
     failed: (failures, seeds) =>
       `${failures === 1 ? 'falló' : 'fallaron'} ${failures} de ${pluralEs(seeds, 'semilla')}`,
     unknown: 'resultado desconocido',
@@ -112,7 +128,6 @@ const spanish: typeof english = {
     more: (count) => `… y ${count} más`,
     notInjected: 'fallos no inyectados',
     seeds: (count) => pluralEs(count, 'semilla'),
-    checked: (count) => `${count} ${count === 1 ? 'comprobada' : 'comprobadas'}`,
     vacuous: (count) => `${count} sin nada que comprobar`,
     moves: (count) => `${pluralEs(count, 'acción', 'acciones')} del laboratorio`,
     catches: (mistake) => `Esta prueba busca un programa que ${mistake}.`,

@@ -105,7 +105,9 @@ describe('failover', function () {
     it(`is called untested by a pass: ${why}`, () => {
       const result = resultOf(options, seeds);
       assert.deepEqual([result.valid, result.failover], [true, { leaderChanges: 0, untested: why }]);
-      assert.match(campaignSummary(result), /failover was not tested/);
+      const hasRemedy = why !== 'kept' && why !== 'fixed-leader';
+      const remedy = /not tested: a change of leader\. To test that: --profile failover/;
+      assert.match(campaignSummary(result), hasRemedy ? remedy : /failover was not tested/);
     });
 
   it('gets a turn only where other profiles may be too short, also in the command that repeats the seeds', () => {

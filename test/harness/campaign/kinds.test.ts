@@ -57,10 +57,10 @@ describe('the kinds of failure in a campaign', () => {
       lines.filter((line) => /^(✗| {2}seed| {2}…)/.test(line)),
       [
         '✗ 7 of 7 seeds failed',
-        '  seed 7 (laggards): linearizable',
-        '  seed 1 (laggards): one-vote-per-term',
+        '  seed 7 (profile laggards): violates linearizable',
+        '  seed 1 (profile laggards): violates one-vote-per-term',
         '  … and 6 more',
-        '  seed 7 (laggards): durable-log',
+        '  seed 7 (profile laggards): violates durable-log',
       ],
     );
     assert.match(lines[3]!, /--seeds 1 --seed 7 --profile laggards/);

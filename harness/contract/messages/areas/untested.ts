@@ -32,6 +32,11 @@ export const untestedMessages = {
     en: () => 'leave out --faults, --schedule and --time-limit',
     es: () => 'omite --faults, --schedule y --time-limit',
   }),
+  'to-test-failover-by-profile': entry({
+    en: () => '--profile failover, without --faults, --schedule or --time-limit',
+    es: () => '--profile failover, sin --faults, --schedule ni --time-limit',
+  }),
+  'to-test-levels': entry({ en: () => 'another --workload', es: () => 'otra --workload' }),
   'to-test-failover-no-leader': entry({
     en: () => 'a "leader" route in "api", so that Ordeal can find the leader',
     es: () => 'una ruta "leader" en "api", para que Ordeal encuentre al líder',

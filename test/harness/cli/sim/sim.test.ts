@@ -36,7 +36,7 @@ describe('npm run sim', () => {
     const [first, second] = (JSON.parse(stdout) as SimJson).failures;
     assert(first && second);
     assert.deepEqual(stderr.match(/^first failure.*/gm), [
-      `first failure, at seed ${first.seed}: ${first.kind}`,
+      `first failure, at seed ${first.seed}: violates ${first.kind}`,
     ]);
     assert(stderr.includes(first.repro), stderr);
   });

@@ -25,13 +25,12 @@ describe('the summary of a campaign', () => {
     stripVTControlCharacters(campaignSummary(simResultOf({ ...summary, ...more }, 29, flags)));
 
   it('starts with the overall verdict, followed by the failures', () => {
-    const clean =
-      '✓ no violation found in 1 seed\n  1 seed, 1,331 operations, 29 seeds/min, 1 checked\nhash a1\n';
+    const clean = '✓ no violation found in 1 seed\n  1 seed, 1,331 operations, 29 seeds/min\nhash a1\n';
     assert.equal(textOf({}), clean);
     const failure = { seed: 7, profile: 'crash', kind: 'linearizable', explanation: 'a read was stale' };
     assert.match(
       textOf({ valid: false, seeds: 9, failures: [failure] }),
-      /^✗ 1 of 9 seeds failed\n {2}seed 7 \(crash\): linearizable\n {4}a read was stale\n {4}npm run sim .* --seed 7 /,
+      /^✗ 1 of 9 seeds failed\n {2}seed 7 \(profile crash\): violates linearizable\n {4}a read was stale\n {4}npm run sim .* --seed 7 /,
     );
   });
 
@@ -47,7 +46,7 @@ describe('the summary of a campaign', () => {
   });
 
   it('names the faults that no seed injected', () => {
-    assert.match(textOf({ notInjected: ['clock', 'disk'] }), /^✓ .*\n {2}not injected: clock, disk\n/);
+    assert.match(textOf({ notInjected: ['clock', 'disk'] }), /^✓ .*\n {2}faults not injected: clock, disk\n/);
   });
 
   it('says what a pass checked', () => {
@@ -74,7 +73,7 @@ describe('the summary of a campaign', () => {
         vacuous: 2,
         firstUnknown: { seed: 3, reason: 'no budget' },
       }),
-      /^\? verdict unknown: seed 3 has no verdict: no budget\n {2}repeat {2}.* --seeds 1 --seed 3\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,
+      /^\? verdict unknown: seed 3 has no verdict: no budget\n {2}repeat {2}.* --seeds 1 --seed 3\n {2}9 seeds, .*, 1 without a verdict, 2 with nothing to check$/m,
     );
     const gaps = [{ code: 'no-success', text: 'no write succeeded' }];
     assert.match(

@@ -73,7 +73,7 @@ describe('taking each node away', function () {
   it("is left out if the user chose the faults, and the model's default is then not called a fact", async () => {
     const result = await campaign(writePrimary(folder(), 'splits'), { faults: 'pause' });
     assert.deepEqual([result.valid, result.seeds, result.failover?.untested], [true, 1, 'unstated']);
-    assert.match(campaignSummary(result), /the manifest does not say whether another node takes over/);
+    assert.match(campaignSummary(result), /not tested: a change of leader\. .* without --faults/);
   });
 
   for (const [mode, valid] of [

@@ -41,7 +41,7 @@ describe('a built-in database in virtual time', function () {
     const stale = await withLeaderCutOff(
       '--system etcd --set reads=serializable --guarantee linearizable --no-store',
     );
-    assert.match(stale.stdout, /seed 1 \(partition\): linearizable/, stale.stderr);
+    assert.match(stale.stdout, /seed 1 \(profile partition\): violates linearizable/, stale.stderr);
   });
 
   // In CI, e2e/hosts.root.test.ts passes it on real processes.
@@ -53,7 +53,7 @@ describe('a built-in database in virtual time', function () {
 
   it('finds the write that a failover of Redis loses', async () => {
     const lost = await withLeaderCutOff('--system redis --workload set --no-store');
-    assert.match(lost.stdout, /seed 1 \(partition\): no-lost-writes/, lost.stderr);
+    assert.match(lost.stdout, /seed 1 \(profile partition\): violates no-lost-writes/, lost.stderr);
   });
 
   itLong('finds and replays the write that a failover of Redis loses', async () => {
