@@ -124,7 +124,9 @@ class Tally {
 export function commonestErrors(errors: ReadonlyMap<string, number>): KindReport['errors'] {
   const groups = new Map<string, KindReport['errors'][number]>();
   for (const [error, count] of errors) {
-    const pattern = error.replaceAll(/\w+/g, (word, at) => (at > 0 && /\d/.test(word) ? '…' : word));
+    const pattern = error.replaceAll(/\w+/g, (word, at) =>
+      (at === 0 && /^\d{3}$/.test(word)) || !/\d/.test(word) ? word : '…',
+    );
     const earlier = groups.get(pattern);
     groups.set(pattern, earlier ? { error: pattern, count: earlier.count + count } : { error, count });
   }

@@ -17,12 +17,14 @@ const errorLengthMax = 50;
 export function behaviourLines(results: Results, language: Language): readonly string[] {
   const { byKind = [], operations, mismatches = 0, checkers } = results;
   // The few operations of a directed test have no percentiles, and many of them are meant to fail.
-  if (byKind.length === 0 || 'expectations' in checkers)
-    return [
-      `  ${outcomesText({ ...operations, refused: mismatches, fail: operations.fail - mismatches }, language)}`,
-    ];
+  if (byKind.length === 0 || 'expectations' in checkers) {
+    // Results without the table count only the refusals of a cas.
+    const refused = byKind.length === 0 ? mismatches : byKind.reduce((sum, row) => sum + row.refused, 0);
+    return [`  ${outcomesText({ ...operations, refused, fail: operations.fail - refused }, language)}`];
+  }
   const hasFaults = Object.values(results.faults).some(({ injected }) => injected > 0);
-  return kindLines(byKind, { valid: results.valid, hasFaults }, language);
+  const missesTarget = (results.traffic?.missed ?? []).length > 0;
+  return kindLines(byKind, { valid: results.valid, hasFaults, missesTarget }, language);
 }
 
 /** The rows of a campaign have no latencies. */
@@ -35,10 +37,16 @@ type Row = Pick<KindReport, 'kind' | 'errors'> &
 interface Circumstances {
   readonly valid: Validity;
   readonly hasFaults: boolean;
+  /** A challenge's target, which may be that every operation succeeds. */
+  readonly missesTarget?: boolean;
 }
 
 export function kindLines(rows: readonly Row[], run: Circumstances, language: Language): readonly string[] {
-  return [...tableLines(rows, language), ...errorLines(run, rows, language)].map((line) => `  ${line}`);
+  return [
+    ...tableLines(rows, language),
+    ...legendLines(rows, language),
+    ...errorLines(run, rows, language),
+  ].map((line) => `  ${line}`);
 }
 
 type Outcomes = Pick<KindReport, 'ok' | 'refused' | 'fail' | 'info'>;
@@ -70,20 +78,40 @@ function tableLines(rows: readonly Row[], language: Language): readonly string[]
   return rows.length > rowsMax ? [...lines, summaryWords[language].moreKinds(rows.length - rowsMax)] : lines;
 }
 
+/** Explains the columns that count something. */
+function legendLines(rows: readonly Row[], language: Language): readonly string[] {
+  const { columns } = behaviourWords[language];
+  const meanings = (['refused', 'fail', 'info'] as const)
+    .filter((outcome) => rows.some((row) => row[outcome] > 0))
+    .map((outcome) => `${columns[outcome]}: ${summaryWords[language].meanings[outcome]}`);
+  return meanings.length === 0 ? [] : [`(${meanings.join('; ')})`];
+}
+
+/** Ordeal makes up a status for a program without HTTP, so it is shown only if the error has no words. */
+function withoutStatus(error: string): string {
+  return error.replace(/^[45]\d\d (?=\S)/, '');
+}
+
 function errorLines(
-  { valid, hasFaults }: Circumstances,
+  { valid, hasFaults, missesTarget = false }: Circumstances,
   rows: readonly Row[],
   language: Language,
 ): readonly string[] {
   const words = summaryWords[language];
   const totals = new Map<string, number>();
-  for (const { error, count: times } of rows.flatMap(({ errors }) => errors))
-    totals.set(error, (totals.get(error) ?? 0) + times);
+  for (const { error, count: times } of rows.flatMap(({ errors }) => errors)) {
+    const text = withoutStatus(errorText(error, language));
+    totals.set(text, (totals.get(text) ?? 0) + times);
+  }
   const commonest = [...totals]
     .sort(([, one], [, other]) => other - one)
     .slice(0, errorsMax)
-    .map(([error]) => `"${truncated(errorText(error, language), errorLengthMax)}"`);
-  if (commonest.length === 0) return [];
+    .map(([error]) => `"${truncated(error, errorLengthMax)}"`);
+  const isAllowed = valid === true && !missesTarget;
+  if (commonest.length === 0)
+    return isAllowed && rows.some(({ longestOutage }) => longestOutage !== null)
+      ? [words.outagesAllowed]
+      : [];
   const meaning = hasFaults ? words.errorsAllowed : words.errorsUnexplained;
-  return [`${valid === true ? meaning : words.errors}: ${commonest.join(', ')}`];
+  return [`${isAllowed ? meaning : words.errors}: ${commonest.join(', ')}`];
 }

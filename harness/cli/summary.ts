@@ -12,7 +12,9 @@ import { testedLevels } from '../../reports/data/claim.ts';
 import { convergedText } from '../../reports/data/converged.ts';
 import { undoneText } from '../../reports/data/format.ts';
 import { legible, visible } from '../../reports/data/text.ts';
+import { checkName } from '../../reports/story/checkNames.ts';
 import { failureHeadline } from '../../reports/story/failure.ts';
+import { invariantName } from '../../reports/story/invariantNames.ts';
 import { languages } from '../../reports/story/languages.ts';
 import { withRoleNames } from '../../reports/story/names.ts';
 import { passHeadline } from '../../reports/story/pass.ts';
@@ -108,7 +110,9 @@ function violationLines(
     ...(explanation === undefined && situation !== undefined ? rowLines(situation) : []),
     '',
     ...(others > 0 ? [`  ${words.moreViolations(others)}`] : []),
-    ...(explanation && also.length > 0 ? [`  ${words.alsoViolated}: ${also.join(', ')}`] : []),
+    ...(explanation && also.length > 0
+      ? [`  ${words.alsoViolated}: ${also.map((name) => explained(name, language)).join(', ')}`]
+      : []),
     ...unknownLines(results, language),
     ...(lost > 0 ? [lostLine(results, lost, language)] : []),
     ...(undoneBytes === undefined ? [] : [`  ${undoneText(undoneBytes, undefined, language)}`]),
@@ -116,6 +120,12 @@ function violationLines(
     ...('expectations' in results.checkers ? [] : faultLines(results, language)),
     ...failoverLines(results, language),
   ];
+}
+
+/** A check's name, as flags and JSON have it, and in words if those differ. */
+function explained(check: string, language: Language): string {
+  const name = checkName(check, language);
+  return name === check.replaceAll('-', ' ') || name === check ? check : `${check} (${name})`;
 }
 
 /** Without a violation, the summary says what was tested and how the system behaved. */
@@ -151,7 +161,9 @@ function testedLine(results: Results, language: Language): string {
   const parts = [
     words.subject(systemName(results), workload),
     ...(arisen > 0 ? [words.situations(arisen)] : []),
-    ...(valid === true && invariants.length > 0 ? [words.invariants(invariants.length)] : []),
+    ...(valid === true && invariants.length > 0
+      ? [words.invariants(invariants.length, invariantName(invariants[0]!, language))]
+      : []),
     ...(refusals > 0 ? [words.refusals(refusals)] : []),
   ];
   return `  ${words.tested}: ${parts.join('; ')}`;
@@ -251,7 +263,7 @@ function trafficLines({ traffic }: Results, language: Language): string[] {
   ];
 }
 
-function faultLines({ faults, valid }: Results, language: Language): string[] {
+function faultLines({ faults, valid, failover }: Results, language: Language): string[] {
   const words = summaryWords[language];
   const kinds = Object.entries(faults).map(([name, { injected, undoneBytes, writes }]) => {
     // A violation has a line of its own for this.
@@ -260,7 +272,7 @@ function faultLines({ faults, valid }: Results, language: Language): string[] {
   });
   const aims = (['leaderHit', 'leaderUnknown'] as const).flatMap((aim) => {
     const total = Object.values(faults).reduce((sum, report) => sum + (report[aim] ?? 0), 0);
-    return total > 0 ? [`${words[aim]} ${total}×`] : [];
+    return total > 0 && failover?.isSingleNode !== true ? [words[aim](total)] : [];
   });
   return kinds.length > 0 ? [`  ${words.faults}: ${[kinds.join(', '), ...aims].join('; ')}`] : [];
 }

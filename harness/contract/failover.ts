@@ -40,6 +40,8 @@ export interface FailoverReport {
   readonly leaderChanges: number;
   /** Set if there were none, unless the others served without each node. */
   readonly untested?: UntestedReason;
+  /** The cluster has one node, so nothing is said about its leader. */
+  readonly isSingleNode?: true;
   /** No leader was identified, so its changes could not be counted. */
   readonly isLeaderUnknown?: true;
   /** Each node was taken away, and the others accepted a write within this time. */

@@ -65,6 +65,9 @@ export function notHeld(key: string, expected: Json): string {
   return `${key} does not hold ${JSON.stringify(expected)}`;
 }
 
+/** Why the built-in G-counter rejects a negative amount. Stored histories have this text. */
+export const cannotDecrement = 'a g-counter cannot be decremented';
+
 /** The error of a lookup that got a success status, and a body that rejects it. Stored histories have this form. */
 export function rejectionInBody(status: number, body: string): string {
   return `${status} rejected with ${body}`;
@@ -160,6 +163,15 @@ export function wasRefused(completion: Op): boolean {
   const { type, f, error, refusal } = completion;
   if (type !== 'fail' || refusal !== undefined) return refusal !== undefined;
   return (
-    foundAnotherValue(completion) || error === returnedFalse(f) || (f === 'acquire' && hasStatus(error, 409))
+    foundAnotherValue(completion) ||
+    error === returnedFalse(f) ||
+    (f === 'acquire' && hasStatus(error, 409)) ||
+    isRefusedDecrement(completion)
   );
+}
+
+/** A counter that only grows refuses every decrement, and a bounded one those that would take it below its bound. */
+function isRefusedDecrement({ f, value, error }: Op): boolean {
+  if (f !== 'add' || typeof value !== 'number' || value >= 0) return false;
+  return hasStatus(error, 409) || error === `400 ${cannotDecrement}`;
 }

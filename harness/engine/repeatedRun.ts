@@ -10,10 +10,12 @@ export async function runUndisturbed(settings: RunSettings, options: WorkerOptio
   const isAborted = (): boolean => options.signal?.aborted === true;
   let { seed } = settings;
   let disturbances: readonly Disturbance[] | undefined;
+  /** Known only if the first run got as far as its results. */
+  let folder: string | undefined;
   const onProgress = (progress: RunProgress): void => {
     if (progress.kind === 'planned') ({ seed } = progress.config);
     if (progress.kind === 'checked' && isVoided(progress.result) && !progress.interrupted && !isAborted())
-      ({ disturbances } = progress.result);
+      ({ disturbances, folder } = progress.result);
     else options.onProgress?.(progress);
   };
   try {
@@ -23,6 +25,8 @@ export async function runUndisturbed(settings: RunSettings, options: WorkerOptio
     if (!(error instanceof Disturbed) || isAborted()) throw error;
     ({ disturbances } = error);
   }
-  const whyRestarted = message('disturbance.repeated', { what: describeDisturbances(disturbances) });
+  const repeated = message('disturbance.repeated', { what: describeDisturbances(disturbances) });
+  const whyRestarted =
+    folder === undefined ? repeated : message('disturbance.first-attempt', { repeated, folder });
   return runInWorker({ ...settings, ...(seed !== undefined && { seed }) }, { ...options, whyRestarted });
 }

@@ -44,7 +44,8 @@ export function promiseOf(
 ): string {
   const { options: _options, ...rest } = manifest;
   const levels = strongest(levelsOf({ ...rest, model }));
-  return levels.length === 1 ? defined(levels[0]!, language) : levels.join(', ');
+  // One definition fills the line.
+  return levels.map((level, at) => (at === 0 ? defined(level, language) : level)).join('; ');
 }
 
 /** If `init` chose the model, the notes also say how to claim more or less. */
@@ -64,7 +65,9 @@ export function claimNotes(manifest: Manifest, isChosen: boolean, language: Lang
     model === 'eventual' ? offeredModels.slice(0, offeredModels.indexOf(model)).reverse() : [model];
   return [
     ...claim,
-    message('init.claim-more', { readers }),
+    model !== 'eventual' && manifest.options !== undefined
+      ? message('init.claim-weakened', { model, readers })
+      : message('init.claim-more', { readers }),
     ...stronger.map((name) => `  --model ${name}: ${promiseOf(name, language, manifest)}`),
   ];
 }

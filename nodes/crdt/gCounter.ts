@@ -1,4 +1,5 @@
 /** G-counter (Shapiro et al. 2011, §3.1.1): one count per replica. Each replica increments only its own. */
+import { cannotDecrement } from '../../harness/contract/operationError.ts';
 import {
   countMax,
   exhausted,
@@ -18,7 +19,7 @@ export interface GCounterState {
 function mutate({ values }: GCounterState, self: number, operation: Operation): Mutation<GCounterState> {
   if (operation.kind !== 'increment' && operation.kind !== 'take') return unsupported('g-counter', operation);
   if (operation.kind === 'take' || operation.amount < 0)
-    return { error: 'malformed-request', why: 'a g-counter cannot be decremented' };
+    return { error: 'malformed-request', why: cannotDecrement };
   const count = countOf(values, self) + operation.amount;
   return count > countMax ? exhausted : { delta: { values: singleEntry(self, count) } };
 }

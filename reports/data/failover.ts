@@ -63,7 +63,7 @@ interface FailoverFact {
 
 /** At most one. Only a pass needs to say that failover was not tested. */
 export function failoverFacts({ failover, valid }: Judged, language: Language): readonly FailoverFact[] {
-  if (failover === undefined) return [];
+  if (failover === undefined || failover.isSingleNode) return [];
   const words = failoverWords[language];
   const {
     leaderChanges,

@@ -12,12 +12,14 @@ interface Texts {
 const texts: ByLanguage<Texts> = {
   en: {
     none: 'none',
-    noneChecked: (checked, all) => `none of the ${checked} that could be checked, out of ${all}`,
+    noneChecked: (checked, all) =>
+      `none found (${checked} of ${all} still show at the end; the rest, such as overwritten ones, cannot be checked)`,
     atLeast: (lost, all) => `at least ${lost} of ${all}`,
   },
   es: {
     none: 'ninguna',
-    noneChecked: (checked, all) => `ninguna entre las que se pudieron comprobar, ${checked} de ${all}`,
+    noneChecked: (checked, all) =>
+      `no se encontró ninguna (al final aún se ven ${checked} de ${all}; las demás, como las sobrescritas, no se pueden comprobar)`,
     atLeast: (lost, all) => `al menos ${lost} de ${all}`,
   },
 };

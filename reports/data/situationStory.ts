@@ -69,6 +69,20 @@ function storyOfFaults(span: SituationSpan, context: StoryContext): string {
   return `${situationTitle(span.name, language)}: ${visible(done, 300)}`;
 }
 
+/** What the start of a fault did. Undefined unless it cut off, killed or paused whole nodes, or cut their power. */
+export function nodeFaultStory(op: Op, context: StoryContext): string | undefined {
+  const event = decodeFaultEvent(op);
+  if (event.kind !== 'start') return undefined;
+  const fields = fieldsOf(op.value);
+  const started = { fault: event.fault, fields, nodes: namesIn(fields['nodes']), atMs: 0 };
+  const fault = nodeFaultOf(started);
+  // A power loss reports its effect in a later event.
+  if (fault === undefined || started.nodes.length === 0 || (!event.changed && fault !== 'disk'))
+    return undefined;
+  const { subject, verb } = nodeClause(fault, [started], context.nodes > 1, context);
+  return `${context.nodes === 1 ? started.nodes[0] : subject} ${verb}`;
+}
+
 function whyNotArisen({ ending }: TurnOutcome, words: StoryWords): string {
   return ending === 'cut-short' ? words.cutShort : words.missed;
 }

@@ -42,8 +42,8 @@ const english = {
   operationsSucceeded: (number: number): string => `${plural(number, 'operation')} succeeded`,
   notRecovered: 'writes had not resumed when the wait ended',
   noFault: 'no fault started',
-  missed: 'did not arise',
-  cutShort: 'cut short',
+  missed: 'Ordeal could not bring it about',
+  cutShort: 'time ran out',
 };
 
 export type StoryWords = typeof english;
@@ -81,7 +81,7 @@ export const storyWords: ByLanguage<StoryWords> = {
     operationsSucceeded: (number) => `hubo ${pluralEs(number, 'operación', 'operaciones')} con éxito`,
     notRecovered: 'las escrituras no se habían reanudado al acabar la espera',
     noFault: 'no empezó ningún fallo',
-    missed: 'no se dio',
-    cutShort: 'sin terminar',
+    missed: 'Ordeal no logró provocar la situación',
+    cutShort: 'se acabó el tiempo',
   },
 };

@@ -12,6 +12,7 @@ import { situationEvents } from '../../harness/contract/situation.ts';
 import { atSeconds } from '../data/format.ts';
 import { situationSpans, type SituationSpan } from '../data/situationSpans.ts';
 import { situationTitle } from '../data/situations.ts';
+import { invariantName } from './invariantNames.ts';
 import { observationsOf, type Witness } from './witness.ts';
 
 const english = {
@@ -105,7 +106,8 @@ export function describeInvariant(
   const isElsewhere = seenNs === undefined || place !== placeOf(events, seenNs, language);
   const time = atSeconds(timeNs, language) + (place !== undefined && isElsewhere ? `, ${place}` : '');
   const broke = seenNs !== undefined && timeNs < seenNs ? words.brokeBefore : words.brokeToo;
-  return `${broke(time, kind)}: ${explanation}.`;
+  const name = invariantName(kind, language);
+  return `${broke(time, name === kind ? kind : `${kind} (${name})`)}: ${explanation}.`;
 }
 
 /** When the operation ended whose value the witness's read lacks. */

@@ -37,16 +37,15 @@ export function clausesOf(diagnosis: Diagnosis): readonly Clause[] {
   }));
 }
 
-/** Stated only where the write's arrival would seem to contradict the cause, or the fault at the writer. */
+/** Stated only where the write's arrival would seem to contradict the cause, the fault at the writer, or that at a receiver. */
 function reachedAfterAck({ write, receipts }: Journey, { cause, fault }: Diagnosis): readonly string[] {
   const { operation, node: writer } = write;
-  const wasCutOff =
-    fault?.subject.operation === operation &&
-    fault.when === 'during' &&
-    fault.band.cutOff.includes(writer ?? '');
+  const during = fault?.subject.operation === operation && fault.when === 'during' ? fault : undefined;
+  const wasCutOff = during?.band.cutOff.includes(writer ?? '') === true;
   const isRelevant = wasCutOff || cause === 'minority-write' || cause === 'lost-in-failover';
-  if (!isRelevant || operation.outcome !== 'ok') return [];
-  return receipts.filter(({ timeNs }) => timeNs > operation.endNs).map(({ node }) => node);
+  if (operation.outcome !== 'ok') return [];
+  const late = receipts.filter(({ timeNs }) => timeNs > operation.endNs).map(({ node }) => node);
+  return isRelevant ? late : late.filter((node) => node === during?.node);
 }
 
 function aboutReader({

@@ -58,6 +58,7 @@ describe('a disturbed run', () => {
       process.kill(worker, 'SIGCONT');
     });
     assert.match(warnings[0]!, /^Ordeal was suspended for \d+ s, so the run was started again/);
+    assert.ok(warnings[0]!.endsWith(`The first attempt is in ${folders[0]}`), warnings[0]);
     const { valid, disturbances } = readResults(folders[0]!)!;
     assert.deepEqual([valid, disturbances?.[0]?.kind], ['unknown', 'suspended']);
   });

@@ -154,7 +154,7 @@ describe('an invariant that broke besides what clients saw', () => {
     assert.match(lines[0]!, /Not linearizable/);
     assert.match(
       lines[2]!,
-      /^ {2}Before clients saw this, at 2\.000 s, during “leader crash”, the nodes' state violated durable-log: n2 /,
+      /^ {2}Before clients saw this, at 2\.000 s, during “leader crash”, the nodes' state violated durable-log \(the log is durable\): n2 /,
     );
     assert.equal(lines.filter((line) => line.includes('durable-log')).length, 1);
   });

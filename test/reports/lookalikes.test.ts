@@ -203,6 +203,20 @@ describe('a write that a replica missed', () => {
   });
 });
 
+describe('a node that was down during a write', () => {
+  it('is said to have received it only afterwards', () => {
+    const { what } = explain(`${missedWrite}p2@n1${' '.repeat(30)}|- x: read -> 23 -|`, {
+      ...divergence,
+      bands: [band('kill', 'n3', 0, 2.5)],
+      messages: [sent('n2', 1, { key: 'x', value: 23 }), sent('n3', 3, { key: 'x', value: 23 })],
+    });
+    assert.match(
+      what,
+      /n3 was down during .* reached n2 and n3; n3 received it only after it was acknowledged/,
+    );
+  });
+});
+
 describe('a write at an isolated node', () => {
   it('is said to have reached a peer after its acknowledgement, if it did', () => {
     const arrivingAt = (atS: number): Scenario => ({

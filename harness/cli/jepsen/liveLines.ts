@@ -2,6 +2,7 @@
  * Renders the live view of a run as lines of text. Pure, so it can be tested without a terminal. Text from nodes is
  * sanitised first, because it may contain terminal escapes.
  */
+import { behaviourWords } from '../../../reports/behaviour/words.ts';
 import { milliseconds } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -46,12 +47,12 @@ const eventsMax = 3;
 
 /** The compact block for a terminal of this width. No line is wider than it. */
 export function renderLive(state: LiveState, columns: number, paint: Paint = plain): string[] {
-  const { view, note, language } = state;
+  const { view, note } = state;
   const lines: Line[] = [
     headLine(state),
     progressLine(state, columns),
     outcomeLine(state),
-    clusterLine(view, language),
+    clusterLine(state),
     ...view.warnings
       .slice(-1)
       .map((warning): Line => [{ text: `! ${visible(warning, 300)}`, style: 'yellow' }]),
@@ -66,14 +67,15 @@ export function renderLive(state: LiveState, columns: number, paint: Paint = pla
 export function progressText({ view, rates, language }: LiveState): string {
   const words = jepsenWords[language];
   const { count } = summaryWords[language];
+  const { columns } = behaviourWords[language];
   const { latencyMs, activeFaults } = view;
   const operations = shownCounts(view);
   const latency = latencyMs ? `; p50 ${milliseconds(latencyMs.p50)}, p99 ${milliseconds(latencyMs.p99)}` : '';
   const faults = activeFaults.map(({ description }) => visible(description, 80));
   const active = faults.length === 0 ? '' : `; ${words.active(faults)}`;
   return (
-    `${words.phaseName(view.phase)}: ${count(operations.ok)} ok (${count(rates.ok)}/s), ${count(operations.fail)} fail, ` +
-    `${count(operations.info)} info${latency}${active}`
+    `${words.phaseName(view.phase)}: ${count(operations.ok)} ok (${count(rates.ok)}/s), ${count(operations.fail)} ${columns.fail}, ` +
+    `${count(operations.info)} ${columns.info}${latency}${active}`
   );
 }
 
@@ -131,7 +133,7 @@ function outcomeLine({ view, rates, language }: LiveState): Line {
   ] as const;
   return [
     ...outcomes.flatMap(({ name, style }): Span[] => [
-      { text: `${name} ${count(operations[name])}`, style },
+      { text: `${behaviourWords[language].columns[name]} ${count(operations[name])}`, style },
       { text: ` (${count(rates[name])}/s)  ` },
     ]),
     { text: `${words.open} ${count(operations.open)}  ` },
@@ -143,14 +145,18 @@ function outcomeLine({ view, rates, language }: LiveState): Line {
   ];
 }
 
-function clusterLine(view: RunView, language: Language): Line {
+function clusterLine({ config, view, language }: LiveState): Line {
   const words = jepsenWords[language];
   const faults = view.activeFaults.map(({ description, sinceMs }) =>
     words.activeFor(visible(description, 80), seconds(Math.max(0, view.elapsedMs - sinceMs))),
   );
+  const leader: Span = {
+    text: `${leaderText(view, language)}  `,
+    ...(view.leader === null && { style: 'yellow' as const }),
+  };
   return [
-    { text: leaderText(view, language), ...(view.leader === null && { style: 'yellow' as const }) },
-    { text: `  ${summaryWords[language].faults}: ` },
+    ...(config.nodes > 1 ? [leader] : []),
+    { text: `${summaryWords[language].faults}: ` },
     faults.length === 0
       ? { text: words.noneActive, style: 'dim' }
       : { text: faults.join(', '), style: 'red' },

@@ -6,27 +6,22 @@
  */
 import { styleText } from 'node:util';
 import { searchEvents } from '../../checkers/promises/record.ts';
-import { breakpointEvent, type BreakpointHit } from '../../contract/breakpoint.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent, type FaultEvent } from '../../contract/faultEvent.ts';
 import { functionEvents } from '../../contract/functionEvents.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized, phraseIn } from '../../contract/messages/index.ts';
-import { storedPhrase } from '../../contract/messages/stored.ts';
+import { localized } from '../../contract/messages/index.ts';
 import type { Phase, RunView } from '../../contract/runView.ts';
 import { situationEvents } from '../../contract/situation.ts';
-import { describeFault } from '../../faults/faultReports.ts';
 import { isOfAbsences } from '../../faults/heldFault.ts';
 import { isOfSituation } from '../../faults/situationEntries.ts';
-import { situationTitle } from '../../../reports/data/situations.ts';
 import { visible } from '../../../reports/data/text.ts';
 import { absenceText } from '../../../reports/data/absences.ts';
 import { turnsOf } from '../../../reports/data/turns.ts';
-import { languages } from '../../../reports/story/languages.ts';
 import { rolesOf, withOwnNames } from '../../../reports/story/names.ts';
-import { fieldsOf } from '../../base/json.ts';
 import { canRepaint, columnsOf, fitted } from '../terminal.ts';
+import { eventLine } from './eventLines.ts';
 import {
   leaderText,
   progressText,
@@ -138,8 +133,10 @@ export class LiveView {
     const event = decodeFaultEvent(op);
     if (op.f === situationEvents.ended) this.endTurn(op.timeNs / 1e6);
     else if (event.kind === 'absence') this.tell(op.timeNs / 1e6, absenceText(event, this.language));
-    else if (this.isShown(op))
-      this.event(op.timeNs / 1e6, describeNemesisEvent(localized(op, this.language), this.language));
+    else if (this.isShown(op)) {
+      const context = { nodes: this.config.nodes, language: this.language };
+      this.event(op.timeNs / 1e6, eventLine(localized(op, this.language), context));
+    }
   }
 
   onView(view: RunView): void {
@@ -147,7 +144,8 @@ export class LiveView {
     const words = jepsenWords[this.language];
     this.view = localized(view, this.language);
     this.sample(view);
-    if (before !== null && before.leader !== view.leader && !this.isAmidSituations(view.elapsedMs))
+    const hasNewLeader = before !== null && before.leader !== view.leader && this.config.nodes > 1;
+    if (hasNewLeader && !this.isAmidSituations(view.elapsedMs))
       this.event(view.elapsedMs, leaderText(view, this.language));
     if (before?.phase !== view.phase && !(this.hasSituations && phasesAroundSituations.includes(view.phase)))
       this.event(view.elapsedMs, `${words.phase} ${words.phaseName(view.phase)}`);
@@ -283,16 +281,4 @@ function paintIn(stream: LiveStream): Paint {
   const isColored = stream.hasColors?.() ?? false;
   // Colour support was checked above, and the stream need not be a Node stream.
   return (style, text) => (isColored ? styleText(style, text, { validateStream: false }) : text);
-}
-
-function describeNemesisEvent({ f, value }: Op, language: Language): string {
-  const fields = fieldsOf(value);
-  if (f === breakpointEvent)
-    return visible(languages[language].breakpoint(fields as unknown as BreakpointHit), 200);
-  const title = f === situationEvents.tried ? situationTitle(fields['name'], language) : undefined;
-  if (title !== undefined) return `» ${title}`;
-  const { node, error, why = error } = fields;
-  const reason = typeof why === 'string' ? `: ${phraseIn(storedPhrase(why), language)}` : '';
-  const name = typeof node === 'string' ? ` ${node}` : '';
-  return visible(`${describeFault(f, fields)}${name}${reason}`, 200);
 }

@@ -56,6 +56,7 @@ export function failoverReport(run: RunFacts, events: readonly FaultEvent[]): Fa
   const isUnseen = leaderChanges === 0 && (isKnown !== true || servedWithinMs !== undefined);
   const report = {
     leaderChanges,
+    ...(run.config.nodes === 1 && { isSingleNode: true as const }),
     ...(isUnseen && { isLeaderUnknown: true as const }),
     ...(servedWithinMs !== undefined && { servedWithinMs }),
   };
@@ -111,6 +112,7 @@ export function combinedFailover(one: FailoverReport | undefined, other: Failove
   const timesMs = both.flatMap(({ servedWithinMs }) => servedWithinMs ?? []);
   const report = {
     leaderChanges,
+    ...(both.every(({ isSingleNode }) => isSingleNode) && { isSingleNode: true as const }),
     ...(leaderChanges === 0 &&
       both.some(({ isLeaderUnknown }) => isLeaderUnknown) && { isLeaderUnknown: true as const }),
     ...(timesMs.length > 0 && { servedWithinMs: Math.max(...timesMs) }),

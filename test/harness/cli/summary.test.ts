@@ -105,15 +105,31 @@ describe('the summary of a run', () => {
       },
     ];
     const faults = { kill: { injected: 1, activeMs: 3700 } };
-    assert.deepEqual(linesOf({ ...held, byKind, faults }).slice(3, 8), [
+    assert.deepEqual(linesOf({ ...held, byKind, faults }).slice(3, 9), [
       '  faults: kill 1×',
       '  operation     ok  refused  failed  unknown  median    p99  longest outage',
       '  read       1,200        0       3        0    2 ms  40 ms            none',
       '  cas\\u{1b}      7       20       0        5    2 ms  40 ms           3.7 s',
-      '  errors and outages are allowed, above all during faults. Commonest: "timeout", "503 no leader"',
+      '  (refused: the answer was no, as when a cas finds another value; failed: an error, without effect; unknown: an error, and it may have taken effect)',
+      '  errors and outages are allowed, above all during faults. Commonest: "timeout", "no leader"',
     ]);
+    const stalled = byKind.map((row) => ({ ...row, errors: [] }));
+    assert.match(summary({ ...held, byKind: stalled, faults }), /outages are allowed/);
+    const directed = { ...held, operations: { ok: 1207, fail: 23, info: 5 }, byKind };
+    const expectations = { valid: true, anomalies: [], stats: {} } as const;
+    assert.match(summary({ ...directed, checkers: { expectations } }), /20 refused, 3 failed/);
     assert.match(summary({ ...held, byKind }), /errors are no violation, but no fault explains them/);
     assert.doesNotMatch(summary({ ...held, byKind, faults, valid: 'unknown' }), /allowed|no violation/);
+  });
+
+  it('speaks of a leader only if there are several nodes', () => {
+    const faults = { kill: { injected: 2, activeMs: 1, leaderHit: 2 } };
+    const failover = { leaderChanges: 0, untested: 'fixed-leader' } as const;
+    assert.match(summary({ ...held, faults, failover }), /kill 2×; 2 hit the leader[^]*leader changes: 0/);
+    assert.doesNotMatch(
+      summary({ ...held, faults, failover: { ...failover, isSingleNode: true } }),
+      /leader/,
+    );
   });
 
   it('says what a pass did not test and how to, but not after a violation', () => {
@@ -148,7 +164,7 @@ describe('the summary of a run', () => {
       '  Fix: take a lock.',
       '',
       '  2 more violations in the report',
-      '  also violated: leader-terms',
+      '  also violated: leader-terms (the rules of leadership)',
       '  no verdict on stats: too little',
       'repeat  npm run jepsen -- --model raft',
     ]);

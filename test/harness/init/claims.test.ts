@@ -25,7 +25,7 @@ describe('the claim that init describes', () => {
     assert.match(notesOf({}), /at every node, and none may be stale.*\n {2}linearizable: /);
     assert.match(
       notesOf({ options: { reads: 'any' } }),
-      /at every node.*\n {2}--model leader-follower: linearizable/,
+      /claim less than leader-follower usually does.*at every node.*\n {2}--model leader-follower: linearizable/,
     );
   });
 

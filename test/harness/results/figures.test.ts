@@ -60,7 +60,10 @@ function operationsIn(events: Events) {
     .filter(({ type }) => type === 'invoke')
     .map(({ f, index, process, timeNs }) => {
       const end = events.slice(index + 1).find((one) => one.process === process);
-      const outcome = end?.refusal === undefined ? (end?.type ?? 'info') : 'refused';
+      const isRefused =
+        end?.refusal !== undefined ||
+        (end?.type === 'fail' && f === 'add' && /^409|decremented$/.test(end.error));
+      const outcome = isRefused ? 'refused' : (end?.type ?? 'info');
       const isServed = outcome === 'ok' || outcome === 'refused';
       const [last, to] = [end?.index ?? Infinity, (end ?? events.at(-1)).timeNs];
       return { f, outcome, isServed, error: end?.error, first: index, last, from: timeNs, to };

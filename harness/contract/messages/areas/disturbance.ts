@@ -43,6 +43,10 @@ export const disturbanceMessages = {
     en: ({ what }) => `${what}, so the run was started again`,
     es: ({ what }) => `${what}, así que la ejecución se inició de nuevo`,
   }),
+  'disturbance.first-attempt': entry<Texts<'repeated' | 'folder'>>({
+    en: ({ repeated, folder }) => `${repeated}. The first attempt is in ${folder}`,
+    es: ({ repeated, folder }) => `${repeated}. El primer intento está en ${folder}`,
+  }),
   'disturbance.before-error': entry<Texts<'what' | 'error'>>({
     en: ({ what, error }) => `${what}, which may explain this error: ${error}`,
     es: ({ what, error }) => `${what}, lo que puede explicar este error: ${error}`,

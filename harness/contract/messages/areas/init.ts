@@ -305,6 +305,12 @@ export const initMessages = {
     es: ({ readers }) =>
       `si tu programa promete más para las lecturas ${readers}, repite init con --force y:`,
   }),
+  'init.claim-weakened': entry<Texts<'model' | 'readers'>>({
+    en: ({ model, readers }) =>
+      `"options" in submission.json claim less than ${model} usually does. If your program promises it all for reads ${readers}, run init again with --force and:`,
+    es: ({ model, readers }) =>
+      `"options" en submission.json promete menos de lo habitual en ${model}. Si tu programa lo promete todo para las lecturas ${readers}, repite init con --force y:`,
+  }),
   'init.not-simulated': entry<Texts<'what'>>({
     en: ({ what }) => `test it with jepsen or grade: sim does not support ${what}`,
     es: ({ what }) => `pruébalo con jepsen o grade: sim no admite ${what}`,

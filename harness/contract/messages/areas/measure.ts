@@ -57,8 +57,8 @@ export const measureMessages = {
     es: ({ what }) => `todas las lecturas devolvieron ${what}`,
   }),
   'linearizable-if-earlier': entry<Texts<'time'>>({
-    en: ({ time }) => `linearizable if reads had started ${time} earlier`,
-    es: ({ time }) => `sería linealizable si las lecturas hubieran empezado ${time} antes`,
+    en: ({ time }) => `the history would be linearizable if reads were allowed to be ${time} out of date`,
+    es: ({ time }) => `el historial sería linealizable si se permitiera a las lecturas un retraso de ${time}`,
   }),
   below: entry({
     en: () => 'below',

@@ -42,7 +42,7 @@ describe('the lost writes of a register', () => {
     [
       'are none only of those that can be checked',
       '1 2 3 3>4 4?',
-      'none of the 2 that could be checked, out of 4',
+      'none found (2 of 4 still show at the end; the rest, such as overwritten ones, cannot be checked)',
     ],
     ['are all that the final read misses', '1 2 2>3 4 1?', '3'],
     ['are all that a cas passed over', '1 2 2>3 4 1>5 5?', '3'],

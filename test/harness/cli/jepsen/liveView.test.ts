@@ -101,7 +101,7 @@ describe('the live block', () => {
     assert.deepEqual(renderLive(state, 100), [
       'raft · register · 5 nodes · seed 42 · faults',
       '━━━━━━━━━━━━━━━━────────────────────────' + ' 12.0 s of 30 s, 18.0 s left',
-      'ok 6,000 (493/s)  fail 3 (2/s)  info 1 (0/s)  open 9  p50 2.1 ms  p99 31 ms',
+      'ok 6,000 (493/s)  failed 3 (2/s)  unknown 1 (0/s)  open 9  p50 2.1 ms  p99 31 ms',
       'leader n3 (term 7)  faults: partition isolate-leader n3 (hold) for 1.0 s',
     ]);
   });
@@ -189,9 +189,24 @@ describe('the live view without a terminal', () => {
     assert.deepEqual(text.split('\n'), [
       '[   0.1 s] phase warm-up',
       '[   2.0 s] phase faults',
-      '[  11.0 s] start-partition isolate-leader n3 (hold)',
+      '[  11.0 s] the fault “partition” began [start-partition isolate-leader n3 (hold)]',
       '[   4.0 s] leader n4 (term 8)',
       'checking the history',
+      '',
+    ]);
+  });
+
+  it('tells events in sentences', () => {
+    const pause = { entry: 2, target: 'leader', nodes: ['n3'], leader: 'n3', changed: true };
+    const text = outputOf(new FakeStream(false), (live) => {
+      live.onRecord({ ...start, f: 'start-pause', value: pause });
+      live.onRecord({ ...start, f: 'node-not-ready', value: { node: 'n2' } });
+      live.onRecord({ ...start, f: 'no-answer', value: { nodes: ['n1', 'n2'] } });
+    });
+    assert.deepEqual(text.split('\n'), [
+      '[  11.0 s] n3 (leader) was paused [start-pause leader n3]',
+      '[  11.0 s] n2 did not come back after its restart',
+      '[  11.0 s] no response from n1 and n2, although all faults have ended',
       '',
     ]);
   });
@@ -212,8 +227,8 @@ describe('the live view without a terminal', () => {
       for (let at = 0; at <= 11_000; at += 100) live.onView(viewAt(at));
     });
     assert.deepEqual(text.split('\n').slice(1, -1), [
-      '[   5.0 s] faults: 2,500 ok (500/s), 3 fail, 1 info; p50 2.1 ms, p99 31 ms',
-      '[  10.0 s] faults: 5,000 ok (500/s), 3 fail, 1 info; p50 2.1 ms, p99 31 ms',
+      '[   5.0 s] faults: 2,500 ok (500/s), 3 failed, 1 unknown; p50 2.1 ms, p99 31 ms',
+      '[  10.0 s] faults: 5,000 ok (500/s), 3 failed, 1 unknown; p50 2.1 ms, p99 31 ms',
     ]);
   });
 
@@ -223,7 +238,7 @@ describe('the live view without a terminal', () => {
       live.onRecord({ ...start, f: 'node-exited', value: { node: 'n2', why: '\u001b[31m\r\n' } });
     });
     assert.doesNotMatch(text.replaceAll('\n', ''), /\p{Cc}/u);
-    assert.match(text, /node-exited n2: \\u\{1b\}\[31m/);
+    assert.match(text, /n2 went down unexpectedly: \\u\{1b\}\[31m/);
   });
 });
 

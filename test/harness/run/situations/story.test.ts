@@ -95,7 +95,7 @@ describe('the story of a default run', () => {
     const at = run.history.findIndex(({ f }) => f === 'start-partition');
     const exit = { ...run.history[at], f: 'node-exited', value: { node: 'n2', why: 'exited with code 1' } };
     const history = run.history.toSpliced(at, 0, exit);
-    assert.match(logOf({ ...run, history }, 'en'), /n2: exited with code 1/);
+    assert.match(logOf({ ...run, history }, 'en'), /n2 went down unexpectedly: exited with code 1/);
   });
 
   it('reports the write after the faults only if it failed', () => {
@@ -103,7 +103,7 @@ describe('the story of a default run', () => {
     const logWith = (ok: boolean) =>
       logOf({ ...run, history: [{ ...last, f: 'recovery-write', value: { ok, node: 'n1' } }] }, 'en');
     assert.equal(logWith(true), '');
-    assert.match(logWith(false), /recovery-write n1/);
+    assert.match(logWith(false), /no write succeeded after the faults; one failed at n1/);
   });
 
   it('gives each turn a time that holds its faults, and that no other turn has', () => {
@@ -135,7 +135,7 @@ describe('the story of a default run', () => {
       situationFacts(results, 'en')
         .map(({ name, value }) => `${name}: ${value}`)
         .at(-1),
-      'not reached: follower behind a snapshot',
+      'not attempted: follower behind a snapshot',
     );
     assert.equal(results.valid, true);
   });
@@ -212,8 +212,8 @@ describe('the line of a turn', () => {
     [
       { model: 'quorum', set: ['w=3'] },
       'shifting-majority',
-      /^shifting majority \(did not arise\): n\d was cut off, and no write succeeded for/,
-      /\(no se dio\)/,
+      /^shifting majority \(Ordeal could not bring it about\): n\d was cut off, and no write succeeded for/,
+      /\(Ordeal no logró provocar la situación\)/,
     ],
   ] as const)
     it(`tells ${situation} of ${JSON.stringify(settings)}`, () => {
@@ -255,7 +255,7 @@ describe('the line of a turn', () => {
 
   it('says that the run ended during it', () => {
     const run = live({ rate: 30, set: ['electionTimeoutMs=1200'] }, 'leaders-in-succession');
-    assert.match(storiesOf(run).at(-1), /\(cut short\): /);
+    assert.match(storiesOf(run).at(-1), /\(time ran out\): /);
     assert.deepEqual(
       situationFacts(run.results, 'en').map(({ name, value }) => `${name}: ${value}`),
       ['cut short: leaders cut off in succession'],
