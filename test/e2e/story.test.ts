@@ -29,7 +29,7 @@ describe('a run of situations', () => {
         name,
       );
     assert.match(stderr, /\] leader in a minority.*: n\d was cut off, and /);
-    assert.doesNotMatch(stdout + stderr, /named|start-|stop-|recovery-write/);
+    assert.doesNotMatch(stdout + stderr, /named|start-|stop-|succeeded after the faults/);
     assert.doesNotMatch(read('report.html'), />named</);
     assert.ok((stdout + stderr).split('\n').length <= 50);
 
