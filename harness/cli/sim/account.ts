@@ -1,6 +1,7 @@
 /** The lines of a campaign that passed: what was tested, how the system behaved, and what was not tested. */
 import { listed } from '../../../reports/data/format.ts';
 import { failoverLines } from '../../../reports/data/failover.ts';
+import { invariantName } from '../../../reports/story/invariantNames.ts';
 import type { SimResult } from '../../campaign/result.ts';
 import type { Account } from '../../campaign/trials/account.ts';
 import { guarantees } from '../../contract/guarantee.ts';
@@ -35,7 +36,9 @@ export function testedLines(result: SimResult, { tested }: Account, language: La
   const parts = [
     campaign.onNodes(subject, listed(nodes.map(String), language), nodes.at(-1)!),
     totals.join(', '),
-    ...(invariants.length > 0 ? [words.invariants(invariants.length)] : []),
+    ...(invariants.length > 0
+      ? [words.invariants(invariants.length, invariantName(invariants[0]!, language))]
+      : []),
   ];
   return [
     `  ${words.tested}: ${parts.join('; ')}`,
