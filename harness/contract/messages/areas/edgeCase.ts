@@ -42,9 +42,9 @@ export const edgeCaseMessages = {
   }),
   'edge-case-violated': entry<Texts<'rule' | 'where' | 'before' | 'wrong'>>({
     en: ({ rule, where, before, wrong }) =>
-      `the last of these operations breaks the rule that ${rule}: ${before}; ${wrong}. One client ran them in turn ${where}, after the final reads. All succeeded, unless marked as failed.`,
+      `the last of these operations has an impossible result: ${before}; ${wrong}. One client ran them in turn ${where}, after the final reads. All succeeded, unless marked as failed. Either a node answered from an outdated state, or it breaks the rule that ${rule}.`,
     es: ({ rule, where, before, wrong }) =>
-      `la última de estas operaciones incumple la regla de que ${rule}: ${before}; ${wrong}. Un solo cliente las ejecutó una a una ${where}, tras las lecturas finales. Todas tuvieron éxito, salvo que se indique que fallaron.`,
+      `la última de estas operaciones tiene un resultado imposible: ${before}; ${wrong}. Un solo cliente las ejecutó una a una ${where}, tras las lecturas finales. Todas tuvieron éxito, salvo que se indique que fallaron. O bien un nodo respondió con un estado desactualizado, o bien incumple la regla de que ${rule}.`,
   }),
   'edge-case-untested': entry<Texts<'rule'>>({
     en: ({ rule }) =>
