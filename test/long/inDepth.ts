@@ -28,7 +28,7 @@ const slowFiles: Readonly<Record<string, number>> = {
   'test/harness/grading/units/units.test.ts': 3600,
   'test/harness/guests/saving/ways.test.ts': 550,
   'test/harness/targets/database/virtual.test.ts': 300,
-  'test/reports/causeScores.test.ts': 600,
+  'test/reports/causeScores.test.ts': 1100,
 };
 
 const deeper = reaching(['test/depth.ts'], readReferrers(['test']));

@@ -53,6 +53,11 @@ describe('a run that looks like another mistake', () => {
       assert.equal(scoreOf(`${model} ${bug}`, run), score);
     });
 
+  it('blames no restart for a write that a causal store had received, but held back', async () => {
+    const run = (await runOfBug('causal', 'dependencies-ignored', 108, 3)) ?? assert.fail('it passed');
+    assert.equal(scoreOf('causal dependencies-ignored', run), 'none');
+  });
+
   const takesOldest = replace('> rank(newest["version"])', '< rank(newest["version"])');
   for (const [choice, change] of [
     ['oldest version', takesOldest],
@@ -86,14 +91,17 @@ describe('a lost write beside a stale read', () => {
 /** For each planted bug, these seeds are tried until enough of them fail. */
 const search = { first: 101, last: 112, failures: 2 };
 
-/** By model: how many runs must get an exact cause, so that silence cannot pass. */
-const exactMin: Readonly<Record<string, { readonly bugs: number; readonly catalogue: number }>> = {
-  raft: { bugs: 16, catalogue: 6 },
-  'leader-follower': { bugs: 14, catalogue: 4 },
-  quorum: { bugs: 10, catalogue: 12 },
-  eventual: { bugs: 4, catalogue: 6 },
-  crdt: { bugs: 3, catalogue: 2 },
-  causal: { bugs: 5, catalogue: 5 },
+/** Revision 3 adds faults to a seed. These runs are not shrunk, so more of their causes are ruled out than in revision 2. */
+const revisions = [2, 3] as const;
+
+/** By model: how many runs must get an exact cause, so that silence cannot pass. The planted bugs' are by revision. */
+const exactMin = {
+  raft: { bugs: { 2: 16, 3: 14 }, catalogue: 6 },
+  'leader-follower': { bugs: { 2: 14, 3: 8 }, catalogue: 4 },
+  quorum: { bugs: { 2: 10, 3: 10 }, catalogue: 12 },
+  eventual: { bugs: { 2: 4, 3: 2 }, catalogue: 6 },
+  crdt: { bugs: { 2: 3, 3: 3 }, catalogue: 2 },
+  causal: { bugs: { 2: 5, 3: 3 }, catalogue: 5 },
 };
 
 /** Reports all false causes at once, since finding the runs takes minutes. */
@@ -114,17 +122,18 @@ describe('the causes of all known mistakes', function () {
   this.timeout(1_200_000);
 
   for (const model of models)
-    itLong(`are true of the planted bugs of ${model.name}`, async () => {
-      const runs: [string, Recorded][] = [];
-      for (const { name } of plantableBugs(model)) {
-        const enough = runs.length + search.failures;
-        for (let seed = search.first; seed <= search.last && runs.length < enough; seed++) {
-          const run = await runOfBug(model.name, name, seed);
-          if (run !== undefined) runs.push([`${model.name} ${name}`, run]);
+    for (const revision of revisions)
+      itLong(`are true of the planted bugs of ${model.name} in revision ${revision}`, async () => {
+        const runs: [string, Recorded][] = [];
+        for (const { name } of plantableBugs(model)) {
+          const enough = runs.length + search.failures;
+          for (let seed = search.first; seed <= search.last && runs.length < enough; seed++) {
+            const run = await runOfBug(model.name, name, seed, revision);
+            if (run !== undefined) runs.push([`${model.name} ${name}`, run]);
+          }
         }
-      }
-      assertScores(runs, exactMin[model.name]!.bugs);
-    });
+        assertScores(runs, exactMin[model.name]!.bugs[revision]);
+      });
 
   for (const family of families)
     itLong(`are true of the catalogue's programs for ${family.model}`, async function () {

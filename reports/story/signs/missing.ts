@@ -159,14 +159,16 @@ function suspectCrashes(violation: Missing): readonly Crash[] {
 }
 
 /** The crashes, while the value disappeared, of nodes that had confirmed it to a client or to another node. */
-function crashedHolders(loss: Loss, { journey }: Case): readonly Crash[] {
+function crashedHolders(loss: Loss, { journey, context }: Case): readonly Crash[] {
   if (journey === undefined)
     return loss.crashes.flatMap((band) =>
       loss.holders.filter((node) => hits(band, node)).map((node) => ({ band, node })),
     );
+  // A causal store holds back a write that arrives before its dependencies, so its next message confirms nothing.
+  const mayHoldBack = context.architecture === 'causal';
   return journey.crashed.filter(
     ({ band, node, hadReplied }) =>
-      loss.crashes.includes(band) && (hadReplied || loss.holders.includes(node)),
+      loss.crashes.includes(band) && ((hadReplied && !mayHoldBack) || loss.holders.includes(node)),
   );
 }
 
