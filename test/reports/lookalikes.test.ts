@@ -121,8 +121,8 @@ describe('a divergence without a cause', () => {
       ...scenario,
     }).what;
 
-  it('says that two nodes accepted writes, or that both lead', () => {
-    assert.match(whatWith({}), /Two nodes accepted writes: n\d and n\d each kept/);
+  it('says that two nodes acknowledged writes, or that both lead', () => {
+    assert.match(whatWith({}), /Both n\d and n\d acknowledged a write to their clients, and each kept/);
     const states = [became('n1', 'leader', 0), became('n2', 'leader', 0.5)];
     assert.match(whatWith({ states }), /Both n1 and n2 still took themselves for the leader/);
   });
@@ -141,7 +141,7 @@ describe('a divergence without a cause', () => {
     `;
     const bands = [band('partition', 'n1', 3, 5.5)];
     const { what } = explain(passedOn, { ...divergence, model: 'raft', bands, proof: [3, 4] });
-    assert.doesNotMatch(what, /Two nodes accepted writes/);
+    assert.doesNotMatch(what, /each kept its own value/);
   });
 
   it('says that both values were exchanged', () => {

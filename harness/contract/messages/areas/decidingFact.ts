@@ -14,10 +14,11 @@ export const decidingFactMessages = {
     en: ({ one, other }) => `Both ${one} and ${other} had got both values, and they still chose differently`,
     es: ({ one, other }) => `Tanto ${one} como ${other} tenían ambos valores, y aun así eligieron distinto`,
   }),
+  // A history does not show whether a node took a write itself or passed it on, so this says neither.
   'fact.two-writers': entry<Texts<'one' | 'other'>>({
     en: ({ one, other }) =>
-      `Two nodes accepted writes: ${one} and ${other} each kept the value that it had acknowledged`,
+      `Both ${one} and ${other} acknowledged a write to their clients, and each kept its own value`,
     es: ({ one, other }) =>
-      `Dos nodos aceptaron escrituras: ${one} y ${other} conservaron cada uno el valor que habían confirmado`,
+      `Tanto ${one} como ${other} confirmaron una escritura a sus clientes, y cada uno conservó su propio valor`,
   }),
 };
