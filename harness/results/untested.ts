@@ -128,13 +128,23 @@ export function untestedFailover(
   return [entry('failover', message('untested-failover'), how)];
 }
 
+/** One entry for all that did not arise, with the remedy for each thing that stood in their way. */
 function untestedSituations({ situations = {} }: Findings): readonly Untested[] {
   const planned = Object.values(situations);
-  // More time would not help one that had its turns and did not arise.
-  const count = planned.filter(({ tried, isCutShort }) => tried === 0 || isCutShort).length;
-  if (count === 0) return [];
-  const what = message('untested-situations', { count, planned: planned.length });
-  return [entry('situations', what, message('to-test-situations'))];
+  const missing = planned.filter(({ arose }) => arose === 0);
+  if (missing.length === 0) return [];
+  const unfinished = missing.filter(({ tried, isCutShort }) => tried === 0 || isCutShort);
+  // Every situation that can arise has its first turn before any has its second (run/situations/player.ts).
+  const hadTime = planned.some(({ tried }) => tried > 1);
+  const remedies = [
+    ...(unfinished.some(({ isCutShort }) => isCutShort || !hadTime) ? [message('to-test-situations')] : []),
+    ...(unfinished.length < missing.length ? [message('to-test-missed-situations')] : []),
+    ...(situations['behind-snapshot']?.tried === 0 ? [message('to-test-snapshots')] : []),
+  ];
+  const what = message('untested-situations', { count: missing.length, planned: planned.length });
+  // An edited schedule may lack a fault that a situation needs.
+  const how = remedies.length > 0 ? listOf(remedies, 'and') : message('to-test-failover-by-default');
+  return [entry('situations', what, how)];
 }
 
 /** A program inherits the claim of its model, but need not have the model's other kinds of object. */

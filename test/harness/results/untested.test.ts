@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { localized, message, withCoded } from '../../../harness/contract/messages/index.ts';
 import type { UntestedReason } from '../../../harness/contract/failover.ts';
 import type { RunSettings } from '../../../harness/contract/runOptions.ts';
+import type { SituationReports } from '../../../harness/contract/situation.ts';
 import { resultsOf } from '../../../harness/engine/results.ts';
 import { untestedIn, withoutUntestedWarnings } from '../../../harness/results/untested.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
@@ -30,10 +31,9 @@ describe('what a run did not test', () => {
     assert.doesNotMatch(untestedWith({ nodes: 1, faults: 'kill' }).faults, /partition/);
   });
 
-  it('has no fault that the runtime could not inject, and no situation that had its turns', () => {
+  it('has no fault that the runtime could not inject', () => {
     const run = { config: defaultConfig, model: { survives: () => ['partitions', 'pauses'] as const } };
-    const findings = { guarantee: {}, situations: { 'leader-pauses': { tried: 4, arose: 0 } } };
-    const untested = untestedIn({ ...run, defaultFaults: ['pause'] }, {}, findings);
+    const untested = untestedIn({ ...run, defaultFaults: ['pause'] }, {}, { guarantee: {} });
     assert.deepEqual(
       untested.map(({ how }) => how),
       ['--faults pause'],
@@ -56,6 +56,29 @@ describe('what a run did not test', () => {
     assert.match(
       untestedWith({ timeLimit: 15, rate: 3 }).situations,
       /^\d+ of the \d+ planned situations: a longer --time-limit/,
+    );
+  });
+
+  it('advises more time only for the situations that lacked it', () => {
+    const textFor = (situations: SituationReports): string =>
+      untestedIn({ config: defaultConfig }, {}, { guarantee: {}, situations })
+        .map(({ what, how }) => `${what}: ${how}`)
+        .join();
+    const [once, twice, never] = [1, 2, 0].map((times) => ({ tried: times, arose: times }));
+    assert.equal(textFor({ 'leader-pauses': once }), '');
+    assert.match(
+      textFor({ 'leader-pauses': once, 'full-restart': never }),
+      /^1 of .*: a longer --time-limit$/,
+    );
+    assert.match(
+      textFor({ 'leader-pauses': twice, 'behind-snapshot': never }),
+      /^1 of .*: frequent snapshots/,
+    );
+    const missed = { 'leader-pauses': { tried: 1, arose: 0 } };
+    assert.match(textFor(missed), /^1 of .*: another --seed/);
+    assert.match(
+      textFor({ ...missed, 'full-restart': never }),
+      /^2 of .*: a longer --time-limit and another/,
     );
   });
 

@@ -20,6 +20,14 @@ export const untestedMessages = {
     en: () => 'a longer --time-limit',
     es: () => 'un --time-limit mayor',
   }),
+  'to-test-missed-situations': entry({
+    en: () => 'another --seed (Ordeal tried in vain, and the system may rule that out)',
+    es: () => 'otra --seed (Ordeal lo intentó sin éxito, y puede que el sistema lo impida)',
+  }),
+  'to-test-snapshots': entry({
+    en: () => 'frequent snapshots (for a follower to fall behind one)',
+    es: () => 'instantáneas frecuentes (para que un seguidor quede por detrás de una)',
+  }),
   'to-test-syncs': entry({
     en: () => '"survivesPowerLoss": true in submission.json',
     es: () => '"survivesPowerLoss": true en submission.json',
