@@ -64,6 +64,8 @@ export interface CheckedFile {
   readonly outcome: CheckOutcome;
   /** Set for a run folder: what its report shows besides the row. */
   readonly account?: RunAccount;
+  /** The warnings of the row that say the same as the account, so that a report leaves them out. */
+  readonly repeatedWarnings?: readonly string[];
 }
 
 export type RunAccount = Pick<Results, 'figures' | 'untested' | 'situations'>;

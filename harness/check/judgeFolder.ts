@@ -4,7 +4,7 @@ import type { RunConfig } from '../contract/config.ts';
 import { message, phrase, phraseOf, phrasesOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { InternalFailure, Results } from '../contract/results.ts';
 import { judgement, type ClaimedPlan } from '../results/judge.ts';
-import { untestedFaults } from '../results/untested.ts';
+import { untestedFaults, withoutUntestedWarnings } from '../results/untested.ts';
 import { readRecorded, unrecordedGap } from '../store/recorded.ts';
 import { readResults } from '../store/runFolder.ts';
 import { checkedFileOf, millisecondsSince, type CheckedFile, type RunAccount } from './evaluate.ts';
@@ -45,9 +45,12 @@ export function judgeFolder(
     ...phrasesOf(results, results.warnings),
   ];
   const warnings = [...input.warnings, ...notes.map((note) => phrase`${path}: ${note}`)];
+  const kept = withoutUntestedWarnings(results).warnings;
+  const repeated = results.warnings.filter((warning) => !kept.includes(warning));
   const checked = {
     ...checkedFileOf({ ...input, warnings }, outcome, millisecondsSince(startedMs)),
     account: accountOf(results, dirname(file)),
+    repeatedWarnings: repeated.map((warning) => `${path}: ${warning}`),
   };
   const { valid, problem, internalFailure, failover } = results;
   const ofHistory = { ...checked.row, ...(failover && { failover }) };

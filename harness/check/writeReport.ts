@@ -26,7 +26,8 @@ export function reportWriter(
     orElse(() => statSync(target).isFile() && statSync(target).size > 0, false)
   )
     throw new UsageError(`--report would overwrite ${target}; give the report a name that ends in .html`);
-  return ({ row, input: { spec, recording }, outcome, account }) => {
+  return ({ row, input: { spec, recording }, outcome, account, repeatedWarnings = [] }) => {
+    const warnings = row.warnings.filter((warning) => !repeatedWarnings.includes(warning));
     const html = renderCheckReport({
       outcome: {
         ...outcome,
@@ -44,7 +45,7 @@ export function reportWriter(
       // A violation in the history stays the subject of the report.
       failure: outcome.valid === false ? undefined : row.internalFailure,
       warnings: [
-        ...row.warnings.map((warning) => phraseIn(phraseOf(row, warning), language)),
+        ...warnings.map((warning) => phraseIn(phraseOf(row, warning), language)),
         ...ignoredColumnsOf(row),
       ],
       repro,

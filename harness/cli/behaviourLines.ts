@@ -1,7 +1,7 @@
 /** How the system behaved in a run, for its summary: a row for each kind of operation, and what its errors mean for the verdict. */
 import { behaviourWords } from '../../reports/behaviour/words.ts';
 import { aligned, count, milliseconds } from '../../reports/data/format.ts';
-import { errorText } from '../../reports/data/outcomes.ts';
+import { shortErrorText } from '../../reports/data/outcomes.ts';
 import { truncated } from '../../reports/data/text.ts';
 import type { Language } from '../contract/language.ts';
 import type { KindReport, Results } from '../contract/results.ts';
@@ -39,6 +39,8 @@ interface Circumstances {
   readonly hasFaults: boolean;
   /** A challenge's target, which may be that every operation succeeds. */
   readonly missesTarget?: boolean;
+  /** Its seeds draw how long nodes take to start and how bad the network is, whichever faults they have. */
+  readonly isCampaign?: boolean;
 }
 
 export function kindLines(rows: readonly Row[], run: Circumstances, language: Language): readonly string[] {
@@ -87,20 +89,15 @@ function legendLines(rows: readonly Row[], language: Language): readonly string[
   return meanings.length === 0 ? [] : [`(${meanings.join('; ')})`];
 }
 
-/** Ordeal makes up a status for a program without HTTP, so it is shown only if the error has no words. */
-function withoutStatus(error: string): string {
-  return error.replace(/^[45]\d\d (?=\S)/, '');
-}
-
 function errorLines(
-  { valid, hasFaults, missesTarget = false }: Circumstances,
+  { valid, hasFaults, missesTarget = false, isCampaign = false }: Circumstances,
   rows: readonly Row[],
   language: Language,
 ): readonly string[] {
   const words = summaryWords[language];
   const totals = new Map<string, number>();
   for (const { error, count: times } of rows.flatMap(({ errors }) => errors)) {
-    const text = withoutStatus(errorText(error, language));
+    const text = shortErrorText(error, language);
     totals.set(text, (totals.get(text) ?? 0) + times);
   }
   const commonest = [...totals]
@@ -112,6 +109,7 @@ function errorLines(
     return isAllowed && rows.some(({ longestOutage }) => longestOutage !== null)
       ? [words.outagesAllowed]
       : [];
-  const meaning = hasFaults ? words.errorsAllowed : words.errorsUnexplained;
+  const withoutFaults = isCampaign ? words.errorsWithoutFaults : words.errorsUnexplained;
+  const meaning = hasFaults ? words.errorsAllowed : withoutFaults;
   return [`${isAllowed ? meaning : words.errors}: ${commonest.join(', ')}`];
 }

@@ -24,6 +24,8 @@ const english = {
   errorsAllowed: 'errors and outages are allowed, above all during faults. Commonest',
   outagesAllowed: 'outages are allowed, above all during faults',
   errorsUnexplained: 'errors are no violation, but no fault explains them. Commonest',
+  errorsWithoutFaults:
+    'errors are no violation; nodes that are starting, or late or lost messages, may explain them. Commonest',
   staleReads: (stale: number, reads: number): string => `${count(stale)} of ${count(reads)} reads were stale`,
   allowed: (what: string): string => `${what}, which the tested guarantee allows`,
   held: 'held',
@@ -69,6 +71,8 @@ export const summaryWords: ByLanguage<typeof english> = {
     errorsAllowed: 'se permiten errores e interrupciones, sobre todo durante un fallo. Los más comunes',
     outagesAllowed: 'se permiten interrupciones, sobre todo durante un fallo',
     errorsUnexplained: 'los errores no son una violación, pero ningún fallo los explica. Los más comunes',
+    errorsWithoutFaults:
+      'los errores no son una violación; pueden deberse a nodos que arrancan, o a mensajes tardíos o perdidos. Los más comunes',
     staleReads: (stale, reads) => `${count(stale, 'es')} de ${count(reads, 'es')} lecturas fueron obsoletas`,
     allowed: (what) => `${what}, lo que la garantía probada permite`,
     held: 'cumple',

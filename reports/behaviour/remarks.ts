@@ -43,8 +43,10 @@ function outcomeRemarks(
   const words = behaviourWords[language];
   const rows = service.map(({ report }) => report);
   const hasErrors = rows.some(({ fail, info, longestOutage }) => fail + info > 0 || longestOutage !== null);
+  // A challenge's target may be that every operation succeeds.
+  const missesTarget = (results.traffic?.missed ?? []).length > 0;
   // The faults of another tool's history are unknown.
-  const isAllowed = hasErrors && results.valid === true && results.isRecorded !== true;
+  const isAllowed = hasErrors && results.valid === true && results.isRecorded !== true && !missesTarget;
   // The isolation of a node for the final reads is in no band.
   const hasFaults = bands.length > 0 || lanes.some(({ cutOff }) => cutOff.length > 0);
   return [

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { KindReport } from '../../harness/contract/results.ts';
 import { count, milliseconds } from '../data/format.ts';
-import { errorText } from '../data/outcomes.ts';
+import { shortErrorText } from '../data/outcomes.ts';
 import { visible } from '../data/text.ts';
 import { useLanguage } from '../page/language.ts';
 import { behaviourWords } from './words.ts';
@@ -60,7 +60,7 @@ export function KindTable({ rows, isTimed }: TableProps): JSX.Element {
                   <span key={error}>
                     {count(times, language)}×{' '}
                     <q>
-                      <code>{visible(errorText(error, language), 120)}</code>
+                      <code>{visible(shortErrorText(error, language), 120)}</code>
                     </q>{' '}
                   </span>
                 ))}

@@ -13,13 +13,13 @@ const texts: ByLanguage<Texts> = {
   en: {
     none: 'none',
     noneChecked: (checked, all) =>
-      `none found (${checked} of ${all} still show at the end; the rest, such as overwritten ones, cannot be checked)`,
+      `none found (the final reads confirm ${checked} of ${all}; the rest, mostly overwritten, cannot be checked)`,
     atLeast: (lost, all) => `at least ${lost} of ${all}`,
   },
   es: {
     none: 'ninguna',
     noneChecked: (checked, all) =>
-      `no se encontró ninguna (al final aún se ven ${checked} de ${all}; las demás, como las sobrescritas, no se pueden comprobar)`,
+      `no se encontró ninguna (las lecturas finales confirman ${checked} de ${all}; las demás, en su mayoría sobrescritas, no se pueden comprobar)`,
     atLeast: (lost, all) => `al menos ${lost} de ${all}`,
   },
 };

@@ -49,3 +49,8 @@ export const outcomeMeanings: ByOutcome = {
 export function errorText(stored: string, language: Language): string {
   return language === 'en' ? stored : phraseIn(storedPhrase(stored), language);
 }
+
+/** For the table of operations. Ordeal makes up a status for a program without HTTP, so it is shown only if the error has no words. */
+export function shortErrorText(stored: string, language: Language): string {
+  return errorText(stored, language).replace(/^[45]\d\d (?=.*\p{L})/u, '');
+}

@@ -17,7 +17,7 @@ const english = {
   against: 'checked against',
   ownChecks: "the workload's checks",
   claim: 'claim',
-  invariants: 'invariants checked',
+  invariants: 'invariants',
   excused: 'only for clients that stay on one node',
   unchecked: 'not checked',
 };
@@ -30,7 +30,7 @@ const texts: ByLanguage<typeof english> = {
     against: 'se comprobó',
     ownChecks: 'lo que exige la carga de trabajo',
     claim: 'promesa',
-    invariants: 'invariantes comprobados',
+    invariants: 'invariantes',
     excused: 'solo para clientes que no cambian de nodo',
     unchecked: 'sin comprobar',
   },

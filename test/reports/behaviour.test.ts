@@ -46,6 +46,20 @@ describe('the header of a pass', () => {
     );
   });
 
+  it('does not allow errors if the target of a challenge was missed', () => {
+    const traffic = {
+      messagesPerOperation: null,
+      spreadMs: null,
+      availability: 0.9,
+      missed: ['availability'],
+    };
+    assert.doesNotMatch(headerOf({ ...raft, results: { ...raft.results, traffic } }), /are allowed/);
+  });
+
+  it('quotes errors without their status', () => {
+    assert.match(headerOf(raft), /<code>(?:not the leader|no leader is known)</);
+  });
+
   it('has a numbered sentence for each situation and each absence, whose node is drawn cut off', () => {
     const header = headerOf(raft);
     const turns = raft.history.filter(({ f }) => f === 'situation' || f === 'absence');
@@ -117,6 +131,20 @@ describe('the header of a pass', () => {
     const remarks = remarksIn(readFileSync(page, 'utf8'));
     assert.match(remarks ?? '', /reads were stale.*converged.*writes lost.*To test that/s);
     assert.equal(remarks, remarksIn(renderReport(eventual)));
+  });
+
+  it('says once that the syncs of a checked folder were not tested', async () => {
+    const manifest = { name: 'store', model: 'eventual', run: ['node'] };
+    const config = { ...eventual.config, faults: ['partition'], submission: { folder: '.', manifest } };
+    const run = createRunFolder(config, { out: folder(), startedAt: new Date() });
+    run.writeConfig(config);
+    run.writeResults(eventual.results);
+    writeFileSync(run.paths.history, lines(eventual.history));
+    const page = join(folder(), 'syncs.html');
+    const { stdout, stderr } = await check(run.paths.folder, '--report', page);
+    assert.match(stdout + stderr, /syncs were not tested/);
+    assert.match(readFileSync(page, 'utf8'), /<b>Power loss\./);
+    assert.doesNotMatch(readFileSync(page, 'utf8'), /syncs were not tested/);
   });
 
   it('draws a slow system as serving between its responses', () => {

@@ -50,11 +50,9 @@ export function behavedLines(result: SimResult, account: Account, language: Lang
   const { valid, checked } = result;
   const { tested, byKind, untested } = account;
   const words = simWords[language].campaign;
-  const hasRefusals = byKind.some(({ refused }) => refused > 0);
   const hasReads = byKind.some(({ kind }) => kind === 'read');
   return [
-    ...kindLines(byKind, { valid, hasFaults: tested.faults.length > 0 }, language),
-    ...(hasRefusals ? [`  ${words.refusals}`] : []),
+    ...kindLines(byKind, { valid, hasFaults: tested.faults.length > 0, isCampaign: true }, language),
     ...(hasReads && checked && allowsStaleReads(checked) ? [`  ${words.staleAllowed}`] : []),
     ...(untested.some(({ code }) => code === 'failover') ? [] : failoverLines(result, language)),
   ];

@@ -120,6 +120,13 @@ describe('the summary of a run', () => {
     assert.match(summary({ ...directed, checkers: { expectations } }), /20 refused, 3 failed/);
     assert.match(summary({ ...held, byKind }), /errors are no violation, but no fault explains them/);
     assert.doesNotMatch(summary({ ...held, byKind, faults, valid: 'unknown' }), /allowed|no violation/);
+    const traffic = {
+      messagesPerOperation: null,
+      spreadMs: null,
+      availability: 0.9,
+      missed: ['availability'],
+    };
+    assert.match(summary({ ...held, byKind, faults, traffic }), /\n {2}commonest errors: "timeout"/);
   });
 
   it('speaks of a leader only if there are several nodes', () => {

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
+import { commonestErrors } from '../../../harness/checkers/operationKinds.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import type { RunSettings } from '../../../harness/contract/runOptions.ts';
@@ -207,5 +208,18 @@ describe('the figures of a run folder', () => {
   it('included each kind of figure', () => {
     const kinds = ['last-fault', 'last-write', 'outage', 'paused successor', 'refusal', 'takeover'];
     assert.deepEqual([...seen].sort(), kinds);
+  });
+});
+
+describe('the commonest errors', () => {
+  const grouped = (...errors: readonly string[]) =>
+    commonestErrors(new Map(errors.map((error) => [error, 2])));
+
+  it('are grouped if they start with a key or a node, but not across statuses', () => {
+    assert.deepEqual(grouped('k1 is locked', 'k22 is locked'), [{ error: '… is locked', count: 4 }]);
+    assert.deepEqual(grouped('503 ask n1', '503 ask n2', '500 ask n1'), [
+      { error: '503 ask …', count: 4 },
+      { error: '500 ask n1', count: 2 },
+    ]);
   });
 });

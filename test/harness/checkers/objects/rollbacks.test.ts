@@ -42,7 +42,7 @@ describe('the lost writes of a register', () => {
     [
       'are none only of those that can be checked',
       '1 2 3 3>4 4?',
-      'none found (2 of 4 still show at the end; the rest, such as overwritten ones, cannot be checked)',
+      'none found (the final reads confirm 2 of 4; the rest, mostly overwritten, cannot be checked)',
     ],
     ['are all that the final read misses', '1 2 2>3 4 1?', '3'],
     ['are all that a cas passed over', '1 2 2>3 4 1>5 5?', '3'],

@@ -47,7 +47,7 @@ describe('the account of a campaign that passed', function () {
       text,
       /\n {2}faults: partition\n {2}operation +ok +refused +failed +unknown +longest outage\n/,
     );
-    assert.match(text, /errors and outages are allowed.*\n {2}a refusal is no failure/);
+    assert.match(text, /\(refused: the answer was no.*\n {2}errors and outages are allowed/);
     assert.match(text, /not tested: crashes, .* To test that: --faults kill,pause,disk,clock,membership\n/);
     assert.doesNotMatch(text, /stale/);
     assert.match(textOf(raft, 'es'), /^✓ Cumple la linealizabilidad: [^]*no se probó: caídas, /);
@@ -90,6 +90,11 @@ describe('the account of a campaign that passed', function () {
   it('does not recommend a fault that the user chose in vain', () => {
     const text = textOf(play({ model: 'crdt', nodes: 1, faults: 'partition,kill' }));
     assert.match(text, /faults not injected: partition\n {2}not tested: .* --faults pause,disk,clock\n/);
+  });
+
+  it('explains the errors of nodes that are still starting', () => {
+    const played = play({ model: 'eventual', faults: 'none', rate: 200, timeLimit: 1 }, 3);
+    assert.match(textOf(played), /nodes that are starting.*"connection refused"/);
   });
 
   it('says that a guarantee of convergence allows stale reads', () => {
