@@ -27,6 +27,11 @@ export function withLanguage(command: Command): Command {
   });
 }
 
+/** Whether the user has chosen the language, with the flag or the variable. */
+export function isLanguageChosen(command: Command): boolean {
+  return command.getOptionValueSource('language') === 'cli' || (process.env[variable] ?? '') !== '';
+}
+
 /** Moves the flag behind the name of the command, if it came first. */
 export function commandFirst(words: readonly string[]): readonly string[] {
   const [first = ''] = words;

@@ -392,6 +392,10 @@ export interface Gradebook {
   readonly entered?: readonly string[];
   readonly reconciliation?: Reconciliation;
   readonly decisions?: StoredDecisions;
+  /** The class list, relative to the gradebook. Later gradings read it again. Absent in older gradebooks, as is `language`. */
+  readonly rosterFile?: string;
+  /** Of the reports and the feedback. Later gradings keep it. */
+  readonly language?: string;
 }
 
 /** Accounts for every file and every student. */

@@ -152,7 +152,7 @@ export async function surveyClass(
   const names = submissions.map(({ name }) => name);
   const kept = only === undefined ? [] : (stored?.submissions ?? []);
   const earlier = kept.filter(({ name }) => !names.includes(name));
-  const roster = loadRoster(options, submissions, earlier);
+  const roster = loadRoster({ ...options, out, stored }, submissions, earlier);
   const decisions = loadDecisions(options.decisions, new Map([[out, stored]]), submissions);
   const named = only === undefined ? submissions : selectByName(only, submissions, roster);
   const selected = shareOf(submissions, shard).filter((source) => named.includes(source));
@@ -261,11 +261,12 @@ async function gradeInto(
   sandbox: Sandbox,
   options: GradeOptions,
 ): Promise<Gradebook> {
-  const { only, shard, language = 'en', onProgress } = options;
+  const { only, shard, onProgress } = options;
   const deadline =
     options.deadline === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * options.deadline));
   const survey = await surveyClass({ out, scratch: out }, rubric, options);
   const { found, selected, stored, roster, decisions, teacher } = survey;
+  const language = options.language ?? stored?.language ?? 'en';
   if (teacher && rubric?.overlay !== undefined && !isDistributed(rubric, options.forGradescope))
     await requireWorkLeft(rubric, { ...survey, teacher, out, deadline, isolation: sandbox.options }, options);
   if (rubric !== undefined) await checkSolution(rubric, survey, { out, deadline }, sandbox.options, options);

@@ -26,7 +26,7 @@ export interface MergeOptions
 
 /** Throws UsageError. */
 export async function mergeGrades(options: MergeOptions): Promise<Gradebook> {
-  const { folders, language = 'en', onProgress } = options;
+  const { folders, onProgress } = options;
   const shards = new Map(folders.map((folder) => [folder, shardIn(folder)]));
   const books = [...shards.values()];
   const merged = mergeGradebooks(books);
@@ -36,11 +36,12 @@ export async function mergeGrades(options: MergeOptions): Promise<Gradebook> {
     const accounts = reconcileMerged(books, merged.submissions, stored);
     const decisions = loadDecisions(options.decisions, new Map([[out, stored], ...shards]));
     const ungraded = (accounts.reconciliation?.ungraded ?? []).map((name) => ({ name }));
-    const roster = loadRoster(options, [...merged.submissions, ...ungraded]);
+    const roster = loadRoster({ ...options, out, stored }, [...merged.submissions, ...ungraded]);
     for (const grade of merged.submissions) {
       const shard = folders.find((folder) => shards.get(folder)?.submissions.includes(grade)) ?? out;
       replaceFolder(resolve(shard, 'submissions', grade.name), join(out, 'submissions', grade.name));
     }
+    const language = options.language ?? stored?.language ?? 'en';
     return writeGrades(out, { ...merged, ...accounts }, { language, roster, decisions, onProgress });
   });
 }

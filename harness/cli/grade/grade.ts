@@ -26,6 +26,7 @@ import { calibrateCommand } from './calibrate.ts';
 import { dryRunSummary, wrapped } from './dryRunSummary.ts';
 import { exportCommand } from './export.ts';
 import { noticeOf, printNotice, withProgress } from './progress.ts';
+import { inLanguageOfGrades } from './rememberedLanguage.ts';
 import { printGrades, type GradeOutput } from './summary.ts';
 import { noticeWords } from './words.ts';
 
@@ -96,7 +97,7 @@ export function gradeCommand(): Command {
   })
     .addHelpText('after', examples)
     .enablePositionalOptions()
-    .action(runGrade)
+    .action(inLanguageOfGrades(runGrade))
     .addCommand(decideCommand())
     .addCommand(mergeCommand())
     .addCommand(calibrateCommand())
@@ -143,11 +144,13 @@ function decideCommand(): Command {
     .addOption(replaceOption())
     .addOption(reporterFlag('gradescope'))
     .addOption(flag('json'))
-    .action(async (decisions: string, flags: GradeOutput) => {
-      const forGradescope = flags.reporter.some(({ kind }) => kind === 'gradescope');
-      const onProgress = (event: GradingProgress): void => printNotice(event, flags.language);
-      printGrades(await decideGrades({ ...flags, decisions, forGradescope, onProgress }), flags);
-    });
+    .action(
+      inLanguageOfGrades(async (decisions: string, flags: GradeOutput) => {
+        const forGradescope = flags.reporter.some(({ kind }) => kind === 'gradescope');
+        const onProgress = (event: GradingProgress): void => printNotice(event, flags.language);
+        printGrades(await decideGrades({ ...flags, decisions, forGradescope, onProgress }), flags);
+      }),
+    );
 }
 
 function mergeCommand(): Command {
@@ -162,10 +165,12 @@ function mergeCommand(): Command {
     .addOption(replaceOption())
     .addOption(reporterFlag())
     .addOption(flag('json'))
-    .action(async (folders: readonly string[], flags: GradeOutput) =>
-      printGrades(
-        await mergeGrades({ ...flags, folders, onProgress: (event) => printNotice(event, flags.language) }),
-        flags,
+    .action(
+      inLanguageOfGrades(async (folders: readonly string[], flags: GradeOutput) =>
+        printGrades(
+          await mergeGrades({ ...flags, folders, onProgress: (event) => printNotice(event, flags.language) }),
+          flags,
+        ),
       ),
     );
 }

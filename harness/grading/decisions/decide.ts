@@ -11,6 +11,7 @@ import {
   writeGrades,
   type RosterOptions,
 } from '../exports/gradeFolder.ts';
+import type { StoredGrades } from '../exports/rememberedRoster.ts';
 import type { GradeOptions } from '../grade.ts';
 import { loadDecisions } from './load.ts';
 
@@ -22,7 +23,7 @@ export interface DecideOptions
 
 /** Throws UsageError. */
 export async function decideGrades(options: DecideOptions): Promise<Gradebook> {
-  const { out: folder = 'grades', language = 'en', onProgress } = options;
+  const { out: folder = 'grades', onProgress } = options;
   if (!existsSync(folder)) throw new UsageError(message('decisions.not-graded', { folder }));
   return withGradeFolder(options, (out) => {
     const stored = readGradebook(out);
@@ -31,8 +32,11 @@ export async function decideGrades(options: DecideOptions): Promise<Gradebook> {
     if (options.forGradescope === true && count !== 1)
       throw new UsageError(message('gradescope-needs-one', { count }));
     const { reconciliation = { leftOver: [], submissions: count, ungraded: [], dropped: [] } } = stored;
-    const roster = rosterFor(stored.submissions, reconciliation, options);
-    requireRosterFlags(reconciliation, roster, options);
+    const roster = rosterFor(stored.submissions, reconciliation, { ...options, out, stored });
+    // A gradebook of an earlier release does not say where its class list is.
+    if (roster === undefined && reconciliation.roster !== undefined)
+      throw new UsageError(message('decisions.repeat-flag', { flag: '--roster' }));
+    const language = options.language ?? stored.language ?? 'en';
     const decisions = loadDecisions(options.decisions, new Map([[out, stored]]));
     return writeGrades(out, { ...stored, reconciliation }, { language, roster, decisions, onProgress });
   });
@@ -42,7 +46,7 @@ export async function decideGrades(options: DecideOptions): Promise<Gradebook> {
 function rosterFor(
   grades: readonly SubmissionGrade[],
   { ungraded, roster }: Reconciliation,
-  options: RosterOptions,
+  options: RosterOptions & StoredGrades,
 ): MatchedRoster | undefined {
   const { unmatched = [], ambiguities = [] } = roster ?? {};
   const rowless = grades.filter(
@@ -50,18 +54,4 @@ function rosterFor(
   );
   const current = grades.filter((grade) => !rowless.includes(grade));
   return loadRoster(options, [...current, ...ungraded.map((name) => ({ name }))], rowless);
-}
-
-/** A forgotten flag must not move the grades of the whole class to another layout, column or scale. */
-function requireRosterFlags(
-  { roster: before }: Reconciliation,
-  roster: MatchedRoster | undefined,
-  { column, outOf }: RosterOptions,
-): void {
-  if (before === undefined) return;
-  const forgot = (flag: string): UsageError => new UsageError(message('decisions.repeat-flag', { flag }));
-  if (roster === undefined) throw forgot('--roster');
-  if (before.scale === undefined) return;
-  if (column === undefined && before.scale.column !== roster.columns.scale.column) throw forgot('--column');
-  if (outOf === undefined && before.scale.source === 'out-of') throw forgot('--out-of');
 }

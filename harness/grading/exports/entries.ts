@@ -13,6 +13,8 @@ import { numberIn, type Row } from './cells.ts';
 import type { ClassRoster } from './roster.ts';
 
 export interface MatchedRoster {
+  /** Absolute path. */
+  readonly file: string;
   readonly roster: ClassRoster;
   readonly matched: RosterMatch;
   readonly columns: GradeColumns;

@@ -1,6 +1,6 @@
 /** Reads and writes the grading output folder. Every file is replaced atomically. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { withheldGroups } from '../../../reports/grade/withheld.ts';
 import { hasDecision } from '../../contract/decisions.ts';
 import { joined, message, phraseOfError } from '../../contract/messages/index.ts';
@@ -19,10 +19,16 @@ import { unequalMarks } from '../scoring/reconcile.ts';
 import type { NamedSubmission } from './clues.ts';
 import { withEarlierSentences } from './earlierSentences.ts';
 import { entryFor, type MatchedRoster } from './entries.ts';
-import { gradeColumns, type ColumnChoice } from './gradeColumns.ts';
+import type { ColumnChoice } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
 import { matchRoster } from './matchRoster.ts';
 import { writePages } from './pages.ts';
+import {
+  rememberedColumns,
+  rememberedRosterFile,
+  rosterFileOf,
+  type StoredGrades,
+} from './rememberedRoster.ts';
 import { replaceCsv } from './replaceCsv.ts';
 import { labelOf, readRoster } from './roster.ts';
 import { SubmissionNames } from './submissionNames.ts';
@@ -73,6 +79,8 @@ export function writeGrades(
         );
   const named = {
     ...withGroups(book),
+    language,
+    ...(roster && { rosterFile: relative(out, roster.file) }),
     submissions: book.submissions.map((grade) => withStudent(grade, roster)),
   };
   const gradebook = roster === undefined ? named : withEntries(named, roster, language);
@@ -197,14 +205,15 @@ export interface RosterOptions extends ColumnChoice {
 }
 
 /**
- * Reads the roster, if one was given, and matches it against the submissions, and then of the `earlier`
+ * Reads the roster that was given, or else the one that the `stored` grades have, and matches it against the submissions, and then of the `earlier`
  * ones. Throws UsageError.
  */
 export function loadRoster(
-  { roster: file, column, outOf, replaceGrades }: RosterOptions,
+  { roster: given, column, outOf, replaceGrades, out = '.', stored }: RosterOptions & Partial<StoredGrades>,
   submissions: readonly NamedSubmission[],
   earlier: readonly NamedSubmission[] = [],
 ): MatchedRoster | undefined {
+  const file = given ?? rememberedRosterFile({ out, stored });
   const flags = { '--column': column, '--out-of': outOf, '--replace-grades': replaceGrades };
   const [flag] = Object.entries(flags).find(([, value]) => value !== undefined) ?? [];
   if (file === undefined && flag !== undefined) throw new UsageError(message('needs-roster', { flag }));
@@ -216,6 +225,13 @@ export function loadRoster(
     throw new UsageError(message('unreadable-roster', { file, error: phraseOfError(error) }));
   }
   const roster = readRoster(text, file);
-  const columns = gradeColumns(roster, { column, outOf });
-  return { roster, columns, matched: matchRoster(roster, submissions, earlier), replaceGrades };
+  const isSameFile = resolve(file) === rosterFileOf({ out, stored });
+  const columns = rememberedColumns(roster, { column, outOf }, { stored, isSameFile });
+  return {
+    file: resolve(file),
+    roster,
+    columns,
+    matched: matchRoster(roster, submissions, earlier),
+    replaceGrades,
+  };
 }

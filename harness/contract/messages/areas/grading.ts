@@ -336,6 +336,18 @@ export const gradingMessages = {
     en: ({ name, names }) => `--only ${name}: no such submission. Available: ${names}`,
     es: ({ name, names }) => `--only ${name}: no existe esa entrega. Entregas disponibles: ${names}`,
   }),
+  'roster-gone': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `these grades were entered in the class list ${file}, which is no longer there. Name the list with --roster`,
+    es: ({ file }) =>
+      `estas notas se registraron en la lista ${file}, que ya no existe. Indica la lista con --roster`,
+  }),
+  'column-gone': entry<Texts<'column'>>({
+    en: ({ column }) =>
+      `these grades were entered in the column "${column}", which the class list no longer has. Name the column with --column`,
+    es: ({ column }) =>
+      `estas notas se registraron en la columna "${column}", que ya no está en la lista. Indica la columna con --column`,
+  }),
   'needs-roster': entry<Texts<'flag'>>({
     en: ({ flag }) => `${flag} needs --roster`,
     es: ({ flag }) => `${flag} necesita --roster`,

@@ -60,10 +60,9 @@ describe('a class with a withheld item and an appeal', () => {
       'Luis Gómez;total;12;Reclamación',
     ];
     writeFileSync(at('decisiones.csv'), `${table.join('\r\n')}\r\n`, 'latin1');
-    const forgetful = await runCommand(['grade', 'decide', at('decisiones.csv'), '--out', at('out')]);
-    assert.match(forgetful.stderr, /was graded with --roster/);
     const journal = read('out/journal.jsonl');
-    await run(0, 'out', 'decide', at('decisiones.csv'));
+    const decided = await runCommand(['grade', 'decide', at('decisiones.csv'), '--out', at('out')]);
+    assert.match(decided.stdout, /notas registradas: 2/);
     assert.equal(read('out/journal.jsonl'), journal);
     assert.deepEqual(marks(), ['8,75', '6,00']);
     const final = read('out/grades.csv');

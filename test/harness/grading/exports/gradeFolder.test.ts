@@ -18,7 +18,7 @@ describe('the grading output folder', () => {
 
   it('stores a readable gradebook, a CSV and HTML pages', () => {
     writeGrades(folder(), book, { language: 'en' });
-    assert.deepEqual(readGradebook(folder()), book);
+    assert.deepEqual(readGradebook(folder()), { ...book, language: 'en' });
     for (const file of ['grades.csv', 'index.html', 'submissions/ana/report.html'])
       assert(existsSync(join(folder(), file)), file);
   });
