@@ -1,10 +1,13 @@
 /** Finds the cause of a crash in a program's last output. */
+import { withoutGroupFrames } from './exceptionGroups.ts';
 
 const complaintLines = 5;
 
 /** Finds the line that contains the error message. Interpreters print a stack trace and their version after it. */
 export function errorLineIn(printed: string): string {
-  const lines = printed.split('\n').filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
+  const lines = withoutGroupFrames(printed)
+    .split('\n')
+    .filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
   return lines.findLast(mentionsError) ?? lines.at(-1) ?? '';
 }
 

@@ -3,6 +3,7 @@
  * what the runtimes of Python, Java, Rust and Go print.
  */
 import { distinct, message, type Phrase } from '../contract/messages/index.ts';
+import { withoutGroupFrames } from './exceptionGroups.ts';
 
 export interface Uncaught {
   /** The exception's type, without its module. */
@@ -59,7 +60,9 @@ export function uncaughtWarnings(all: readonly Uncaught[]): readonly Phrase[] {
 
 /** Finds them in what a node has printed. */
 export function uncaughtIn(output: string): readonly Uncaught[] {
-  const lines = output.split(/\r?\n/).map((line) => line.slice(0, limits.lineLength));
+  const lines = withoutGroupFrames(output)
+    .split(/\r?\n/)
+    .map((line) => line.slice(0, limits.lineLength));
   const found: Uncaught[] = [];
   let reportsLeft = limits.reports;
   for (const [at, line] of lines.entries()) {
@@ -72,7 +75,7 @@ export function uncaughtIn(output: string): readonly Uncaught[] {
   return found;
 }
 
-/** The last exception of a chain, at the innermost line that is not a library's. */
+/** The last exception of a chain, or the first of a group, at the innermost line that is not a library's. */
 function pythonException(lines: readonly string[]): Uncaught | undefined {
   let frames: (readonly [path: string, line: string])[] = [];
   for (const [at, line] of lines.entries()) {
@@ -82,7 +85,8 @@ function pythonException(lines: readonly string[]): Uncaught | undefined {
     if (frame !== null) frames.push([frame[1]!, frame[2]!]);
     const error = /^(?:[\w.]+\.)?(\w*[a-z]\w*)(?::|$)/.exec(line)?.[1];
     if (error === undefined || frames.length === 0 || !lines[at - 1]!.startsWith(' ')) continue;
-    if (/^(During handling of the above|The above exception was)/.test(lines[at + 2] ?? '')) {
+    const isGroup = error.endsWith('ExceptionGroup') && lines[at + 1]?.startsWith('Traceback ') === true;
+    if (isGroup || /^(During handling of the above|The above exception was)/.test(lines[at + 2] ?? '')) {
       frames = [];
       continue;
     }

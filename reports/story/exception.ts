@@ -1,5 +1,6 @@
 /** Finds the exception behind a failed request in what its node printed. */
 import type { SimTrace } from '../../harness/contract/trace.ts';
+import { withoutGroupFrames } from '../../harness/text/exceptionGroups.ts';
 import type { Observation } from './witness.ts';
 
 export interface Printed {
@@ -25,7 +26,7 @@ export function exceptionAt(
   );
   const output = during?.map(({ text }) => text).join('') ?? outputOf?.(node) ?? '';
   return (
-    output
+    withoutGroupFrames(output)
       .replaceAll(ofOtherThread, '')
       .split('\n')
       .map((line) => line.slice(0, lineLengthMax))

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
+import { errorLineIn } from '../../../harness/text/errorLine.ts';
 import { uncaughtIn, uncaughtWarnings } from '../../../harness/text/uncaught.ts';
 
 const traceback = (error: string, line = 12): string => `Traceback (most recent call last):
@@ -13,10 +14,28 @@ ${error}
 `;
 const thread = 'Exception in thread Thread-1 (beat):\n';
 const handler = "Exception occurred during processing of request from ('127.0.0.1', 5)\n";
+const group = `  + Exception Group Traceback (most recent call last):
+  |   File "/home/ana/node.py", line 15, in work
+  |     async with asyncio.TaskGroup() as group:
+  | ExceptionGroup: unhandled errors in a TaskGroup (1 sub-exception)
+  +-+---------------- 1 ----------------
+    | Traceback (most recent call last):
+    |   File "/home/ana/node.py", line 11, in share
+    |     return 1 / left
+    | ZeroDivisionError: division by zero
+    +------------------------------------
+`;
+
+describe('a group of exceptions that ends a node', () => {
+  it('is quoted by its member', () => {
+    assert.equal(errorLineIn(group), 'ZeroDivisionError: division by zero');
+  });
+});
 
 describe('the uncaught exceptions in what a node printed', () => {
   const rows: Record<string, readonly [output: string, ...expected: string[]]> = {
     "a Python thread's": [thread + traceback("KeyError: 'x'"), 'KeyError node.py:12'],
+    'the member of a group': [thread + group, 'ZeroDivisionError node.py:11'],
     'the last of a chain': [
       `${thread}${traceback('OSError: 1')}\nDuring handling of the above exception, another exception occurred:\n\n${traceback('requests.exceptions.Timeout', 14)}`,
       'Timeout node.py:14',

@@ -1,6 +1,7 @@
 """Places in the program's own code, for messages."""
 from __future__ import annotations
 
+import builtins
 import os
 import sys
 import traceback
@@ -32,8 +33,13 @@ def without_guest_frames(frames: TracebackType | None) -> TracebackType | None:
 
 
 def describe(error: BaseException) -> str:
-    """The error and the program's frames, the innermost first."""
-    frames = [one for one in traceback.extract_tb(error.__traceback__) if patching.is_own_file(one.filename)]
+    """The error and the program's frames, the innermost first. A group is described by its first member."""
+    stack = list(traceback.extract_tb(error.__traceback__))
+    # Python has groups since 3.11.
+    while isinstance(error, getattr(builtins, "BaseExceptionGroup", ())):
+        error = error.exceptions[0]
+        stack += traceback.extract_tb(error.__traceback__)
+    frames = [one for one in stack if patching.is_own_file(one.filename)]
     places = [f"  at {shown_path(one.filename)}:{one.lineno} in {one.name}: {one.line}" for one in frames]
     if isinstance(error, SyntaxError):
         places.append(f"  at {shown_path(error.filename or '')}:{error.lineno}")

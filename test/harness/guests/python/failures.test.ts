@@ -29,6 +29,17 @@ describe('a failing Python program', function () {
     assert.match(outcome.stderr, /^Traceback \(most recent call last\):\n {2}File ".*node.py", line 4/);
   });
 
+  it('is shown with the member of a group of exceptions', async () => {
+    const source = `def share():
+    return 1 / 0
+try:
+    share()
+except Exception as error:
+    import sys
+    raise ExceptionGroup("tasks", [error]) if sys.version_info >= (3, 11) else error`;
+    assert.match(await failureOf(source), /crashed with ZeroDivisionError: .*\n {2}at node.py:2 in share/);
+  });
+
   it('is shown with its exit code and last words', async () => {
     assert.equal(await failureOf('raise SystemExit("no port")'), 'crash: n1 exited with code 1\n  no port');
   });
