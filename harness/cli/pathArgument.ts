@@ -25,6 +25,7 @@ export function argumentSettings(
   const flags = command.opts<Selection>();
   const [path, ...args] = command.args;
   if (path === undefined) return {};
+  rejectPastedDashes(command);
   // The target rejects arguments unless it is a Maelstrom program.
   if ((flags.maelstrom ?? flags.bin ?? flags.submission) !== undefined) return { args: command.args };
   const selected = { [kindOf(path, command)]: path };
@@ -39,6 +40,18 @@ export function comparedSettings(command: Command): Pick<Selection, 'submission'
   const kind = kindOf(path, command);
   rejectSecondChoice(path, command, ['submission', 'system']);
   return { [kind]: path };
+}
+
+/** Web pages and word processors turn a flag's hyphens into other dashes. Words after `--` are the program's own. */
+function rejectPastedDashes(command: Command): void {
+  const { rawArgs } = command as Command & { readonly rawArgs: readonly string[] };
+  const ownWords = rawArgs.includes('--') ? rawArgs.slice(0, rawArgs.indexOf('--')) : rawArgs;
+  for (const word of command.args) {
+    const name = /^[\p{Dash}\u00ad]+(\p{L}.*)/u.exec(word)?.[1];
+    if (name === undefined || !ownWords.includes(word) || existsSync(word)) continue;
+    const flag = name.length === 1 ? `-${name}` : `--${name.replaceAll(/\p{Dash}/gu, '-')}`;
+    throw new UsageError(message('cli.pasted-dash', { word, flag }));
+  }
 }
 
 function rejectSecondChoice(path: string, command: Command, names: readonly (keyof Selection)[]): void {

@@ -25,6 +25,7 @@ describe("a command's arguments", () => {
     [`${program}/submission.json`]: { submission: `${program}/submission.json` },
     [ownTest]: { system: ownTest },
     [`${broadcast} -- -v`]: { submission: broadcast, args: ['-v'] },
+    [`${broadcast} -- \u2013v`]: { submission: broadcast, args: ['\u2013v'] },
     [`${broadcast}/broadcast.py --challenge 3a`]: { maelstrom: `${broadcast}/broadcast.py`, challenge: '3a' },
     [`--maelstrom node -- ${ownTest}`]: { maelstrom: 'node', args: [ownTest] },
   };
@@ -39,6 +40,9 @@ describe("a command's arguments", () => {
     [`sim ${program} ${broadcast}`]: /too many arguments/,
     'sim --system postgresql --set standby=synchronous': /sim does not support [^]*jepsen -- --system/,
     'sim --model raft 100': /'100' is not the value of any flag/,
+    [`jepsen --bin ${broadcast}/broadcast.py -w broadcast \u2013-nemesis partition`]:
+      /Type --nemesis instead/,
+    [`sim ${broadcast} \u2014time\u2011limit 2`]: /Type --time-limit instead/,
     'sim --model raft --challenge 3a': /--challenge applies only to Maelstrom programs/,
     'sim --model raft --bug votes-twice --bug truncates-always': /one planted bug/,
     'sim --guarantee sequential merge a.json': /--guarantee does not apply to merge/,

@@ -29,6 +29,12 @@ export const commandLineMessages = {
     es: ({ path, command }) =>
       `${path} es un programa o una prueba, y check lee historiales. Para probarlo: ${command}`,
   }),
+  'cli.pasted-dash': entry<Texts<'word' | 'flag'>>({
+    en: ({ word, flag }) =>
+      `'${word}' starts with a dash that is not the keyboard's hyphen, as happens in text copied from a web page. Type ${flag} instead. If it is meant for your program, put it after --`,
+    es: ({ word, flag }) =>
+      `'${word}' empieza por una raya que no es el guion del teclado, como ocurre al copiar texto de una página web. Escribe ${flag} en su lugar. Si es para tu programa, ponlo después de --`,
+  }),
   'cli.stray-word': entry<{ word: string; nearest: string | null }>({
     en: ({ word, nearest }) =>
       `too many arguments: '${word}' is not the value of any flag, and no such file or folder exists. ` +
