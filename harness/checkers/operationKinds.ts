@@ -124,13 +124,16 @@ class Tally {
 export function commonestErrors(errors: ReadonlyMap<string, number>): KindReport['errors'] {
   const groups = new Map<string, KindReport['errors'][number]>();
   for (const [error, count] of errors) {
-    const pattern = error.replaceAll(/\w+/g, (word, at) =>
-      (at === 0 && /^\d{3}$/.test(word)) || !/\d/.test(word) ? word : '…',
-    );
+    const pattern = error.replaceAll(/\w+/g, placeholderFor);
     const earlier = groups.get(pattern);
     groups.set(pattern, earlier ? { error: pattern, count: earlier.count + count } : { error, count });
   }
   return [...groups.values()].sort((a, b) => b.count - a.count).slice(0, errorsMax);
+}
+
+function placeholderFor(word: string, at: number): string {
+  if (!/\d/.test(word) || (at === 0 && /^\d{3}$/.test(word))) return word;
+  return /^\d+$/.test(word) ? 'N' : '…';
 }
 
 function lengthOf({ fromNs, toNs }: Span): number {

@@ -140,7 +140,7 @@ describe('the figures of a run folder', () => {
       const errors = own.flatMap(({ isServed, error }) => (isServed ? [] : (error ?? [])));
       assert.equal(row.errors.length === 0, errors.length === 0);
       for (const { error, count } of row.errors) {
-        const pattern = new RegExp(`^${error.replaceAll(/[^\w …]/g, '.').replaceAll('…', '\\w+')}$`);
+        const pattern = new RegExp(`^${error.replaceAll(/[^\w …]/g, '.').replaceAll(/…|\bN\b/g, '\\w+')}$`);
         assert.equal(count, errors.filter((text) => pattern.test(text)).length, error);
       }
       for (const text of new Set(errors))
@@ -216,6 +216,7 @@ describe('the commonest errors', () => {
     commonestErrors(new Map(errors.map((error) => [error, 2])));
 
   it('are grouped if they start with a key or a node, but not across statuses', () => {
+    assert.deepEqual(grouped('1 of 3 replied', '2 of 3 replied'), [{ error: 'N of N replied', count: 4 }]);
     assert.deepEqual(grouped('k1 is locked', 'k22 is locked'), [{ error: '… is locked', count: 4 }]);
     assert.deepEqual(grouped('503 ask n1', '503 ask n2', '500 ask n1'), [
       { error: '503 ask …', count: 4 },
