@@ -8,6 +8,7 @@ import { HarnessError } from '../contract/exit.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import type { Language } from '../contract/language.ts';
 import {
+  joined,
   message,
   phrase,
   phraseOf,
@@ -23,6 +24,7 @@ import type { ShrunkFailure, SimFailure, SimResult } from './result.ts';
 import type { RecordedRun } from './serve.ts';
 import { stepsOf } from './steps.ts';
 import { scriptedProfileOf } from './trials/scenario.ts';
+import { unansweredIn } from './unanswered.ts';
 import { unrepeatedRun } from './unrepeated.ts';
 import type { Workers } from './workers.ts';
 
@@ -47,7 +49,7 @@ export function isRepeatable({ kind, isUnrepeated }: Pick<SimFailure, 'kind' | '
   return !unrecorded.has(kind ?? '') && isUnrepeated !== true;
 }
 
-/** Stores and shrinks the first failure. Without one, stores the first seed that was abandoned, as it is. */
+/** Stores and shrinks the first failure. Without one, stores the first seed that has no verdict, as it is. */
 export async function storeFirstFinding(
   result: SimResult,
   workers: Workers,
@@ -56,7 +58,7 @@ export async function storeFirstFinding(
   const { shrink = false, store = shrink, signal } = options;
   const [first, ...others] = result.failures;
   if (!store || unrecorded.has(first?.kind ?? '') || signal?.aborted) return result;
-  if (first === undefined) return storeAbandoned(result, workers, options);
+  if (first === undefined) return storeUnknown(result, workers, options);
   const stored =
     shrink && isRepeatable(first)
       ? await storeAndShrink(first, workers, options)
@@ -116,18 +118,20 @@ function showing({ seed, kind }: SimFailure, again: RecordedRun, workers: Worker
   return unrepeatedRun(again.trial.kind === kind ? again : (workers.seenRun(seed) ?? again));
 }
 
-async function storeAbandoned(
+async function storeUnknown(
   result: SimResult,
   workers: Workers,
   options: FindingOptions,
 ): Promise<SimResult> {
   const { firstUnknown } = result;
-  if (firstUnknown?.isAbandoned !== true) return result;
-  const folder = await workers
-    .record({ kind: 'record', seed: firstUnknown.seed })
-    .then((run) => run && writeRunFolder(workers.campaign, workers.options, run, options))
-    .catch(warn(message('seed-not-stored', { seed: firstUnknown.seed }), options));
-  return folder === undefined ? result : { ...result, firstUnknown: { ...firstUnknown, folder } };
+  if (firstUnknown === null) return result;
+  const notStored = warn(message('seed-not-stored', { seed: firstUnknown.seed }), options);
+  const run = await workers.record({ kind: 'record', seed: firstUnknown.seed }).catch(notStored);
+  if (run === undefined) return result;
+  const folder = await writeRunFolder(workers.campaign, workers.options, run, options).catch(notStored);
+  if (folder === undefined) return result;
+  const reason = joined([phraseOf(firstUnknown, firstUnknown.reason), ...unansweredIn(run.history)], '\n');
+  return { ...result, firstUnknown: withCoded({ ...firstUnknown, reason, folder }) };
 }
 
 export async function storeRun(

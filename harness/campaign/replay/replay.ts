@@ -97,7 +97,9 @@ async function replayFailure(
   const speed = perMinute(exact.trials.length, startedMs);
   const isMissed =
     exact.found === undefined && exact.trials.some((one) => !one.isAbandoned && isRepeatable(one));
-  const needsRetries = isMissed && !options.exact;
+  // A run that was stored for having no verdict has shown again what it had to show.
+  const isStillUnknown = expected === undefined && exact.trials.every(({ unknown }) => unknown !== null);
+  const needsRetries = isMissed && !isStillUnknown && !options.exact;
   if (needsRetries) options.onRetry?.();
   const retries = needsRetries ? await retry(scenario, { workers, expected }) : [];
   const stages = [exact, ...retries].filter(({ trials }) => trials.length > 0);

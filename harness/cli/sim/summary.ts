@@ -262,7 +262,10 @@ export function whyUnknown(
     ...(unknownRepro === undefined ? [] : [commandLine('repeat', spelled(unknownRepro), language)]),
     ...(firstUnknown?.folder === undefined
       ? []
-      : [reportLine(runPaths(firstUnknown.folder).report, language)]),
+      : [
+          eventsLine(runPaths(firstUnknown.folder).events, language),
+          reportLine(runPaths(firstUnknown.folder).report, language),
+        ]),
     ...(failures.length > 0 ? [] : gaps.map(({ text }) => text)),
   ].map(legible);
 }

@@ -15,6 +15,7 @@ import { noName } from '../../history/columns/interner.ts';
 import { noEvent, okOutcome } from '../../history/columns/operations.ts';
 import { causeOf, errorOf, oneLine } from './errors.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
+import type { RunScene } from './scene.ts';
 
 /** A correct node may miss a request or two even without faults. */
 const attemptsMin = 3;
@@ -55,6 +56,23 @@ export function silenceGap(
     ...(error !== undefined && { error }),
     ...(failure && { failure }),
   });
+}
+
+/**
+ * The gap of a system whose nodes all hung, in a run without writes. Other runs find that out by their final reads, and by
+ * retrying a write (writes.ts).
+ */
+export function hangGap({ history, events, plan, run }: RunScene): Gap | undefined {
+  const { f, completion } = history.operations;
+  const { fNames, node, nodeNames } = history.events;
+  if (run.config.test !== undefined || !f.every((id) => plan.observers.includes(fNames.get(id))))
+    return undefined;
+  const fallen = fallenSilent(history, events, run.observed?.lastResponses);
+  const nodes = fallen.map((one) => one.node);
+  const isAtFallen = (at: number): boolean =>
+    at === noEvent || node[at] === noName || nodes.includes(nodeNames.get(node[at]!));
+  if (fallen.length === 0 || !completion.every(isAtFallen)) return undefined;
+  return withCoded({ code: 'no-response', text: message('all-fell-silent'), nodes });
 }
 
 /** Names the nodes that never responded but were asked too rarely to withhold the pass, and those that fell silent. */

@@ -15,7 +15,7 @@ import { replicaGap, usableReads } from './reads.ts';
 import { restartGap } from './restarts.ts';
 import type { RunScene, Scene } from './scene.ts';
 import { serviceSightings } from './service.ts';
-import { silenceGap } from './silentNodes.ts';
+import { hangGap, silenceGap } from './silentNodes.ts';
 import { situationGap } from './situation.ts';
 import { kindGap, roleGap, stats } from './successes.ts';
 import { updateSightings } from './updates.ts';
@@ -33,7 +33,7 @@ export const observers: Readonly<Record<Witness, Observer>> = {
   end: onceInRun(endGap),
   restart: onceInRun(({ history, events }) => restartGap(history, events)),
   'member-changed': inRun(memberSightings),
-  response: onceInRun(({ history, events, run }) => silenceGap(history, events, run.observed?.lastResponses)),
+  response: onceInRun(responseGap),
   'stayed-up': onceInRun(exitGap),
   success: { observe: (scene) => seenUnless(successGap(scene)) },
   service: inRun(serviceSightings),
@@ -91,6 +91,10 @@ function onceInRun(gapOf: (scene: RunScene) => Gap | undefined): Observer {
 
 function ofEffect(effect: Effect): Observer {
   return inRun((scene) => effectSightings(scene, effect));
+}
+
+function responseGap(scene: RunScene): Gap | undefined {
+  return silenceGap(scene.history, scene.events, scene.run.observed?.lastResponses) ?? hangGap(scene);
 }
 
 function endGap({ run: { abandoned } }: RunScene): Gap | undefined {

@@ -33,6 +33,24 @@ describe('simulating a program', function () {
     return { ...quick, maelstrom, workload: 'echo', nodes: 1, faults: 'none' };
   }
 
+  it('stores a hang, says where the node stopped answering, and replays it', async () => {
+    const options = { ...echo('hang', 'if (count > 3) continue;'), out: join(folder, 'hung') };
+    const { valid, firstUnknown } = await simulate({
+      ...options,
+      concurrency: 1,
+      timeLimit: 20,
+      store: true,
+    });
+    assert.equal(valid, 'unknown');
+    assert.match(
+      firstUnknown?.reason ?? '',
+      /\nn0 answered none of its last \d+ requests in time\. The first of them was echo .*ops 4–.* last success was echo .*ops 2–3/,
+    );
+    assert.match(readFileSync(join(firstUnknown!.folder!, 'events.txt'), 'utf8'), /timeout/);
+    const again = await simulate({ replay: firstUnknown!.folder!, store: false });
+    assert.deepEqual([again.valid, again.seeds], ['unknown', 1]);
+  });
+
   it('stores a crash with its source location, replays it exactly, and passes once it is fixed', async () => {
     const out = join(folder, 'runs');
     const options = echo(

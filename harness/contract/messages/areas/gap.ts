@@ -133,6 +133,11 @@ export const gapMessages = {
     es: ({ node }) =>
       `las operaciones en ${node} lanzaron excepciones, lo que no demuestra una respuesta; si el nodo las rechazó, lanza NotApplied`,
   }),
+  'all-fell-silent': entry({
+    en: () => 'every node stopped responding while no fault was active, and none recovered',
+    es: () =>
+      'todos los nodos dejaron de responder sin que hubiera ningún fallo activo, y ninguno se recuperó',
+  }),
   'fell-silent': entry<Texts<'node'>>({
     en: ({ node }) => `${node} stopped responding, and did not recover`,
     es: ({ node }) => `${node} dejó de responder y no se recuperó`,

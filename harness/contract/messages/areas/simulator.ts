@@ -222,6 +222,14 @@ export const simulatorMessages = {
     en: ({ seed, why }) => `seed ${seed} had nothing to check: ${why}`,
     es: ({ seed, why }) => `la semilla ${seed} no tenía nada que comprobar: ${why}`,
   }),
+  'stopped-answering': entry<{ node: string; count: number; first: string; before: string | null }>({
+    en: ({ node, count, first, before }) =>
+      `${node} answered none of its last ${count} requests in time. The first of them was ${first}.` +
+      (before === null ? '' : ` Its last success was ${before}.`),
+    es: ({ node, count, first, before }) =>
+      `${node} no respondió a tiempo a ninguna de sus últimas ${count} peticiones. La primera fue ${first}.` +
+      (before === null ? '' : ` Su último éxito fue ${before}.`),
+  }),
   'seed-not-stored': entry<Texts<'seed'>>({
     en: ({ seed }) => `seed ${seed} was not stored`,
     es: ({ seed }) => `no se guardó la semilla ${seed}`,
