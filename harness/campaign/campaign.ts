@@ -1,5 +1,6 @@
 /** Turns options into a campaign, and a failed trial into the command that reproduces it. */
 import type { System } from '../contract/system.ts';
+import type { Concurrency, RunSettings } from '../contract/runOptions.ts';
 import { flagArgs } from '../text/flags.ts';
 import { rotationOf } from './rotation.ts';
 import type { Campaign } from './trials/trialPlan.ts';
@@ -14,6 +15,7 @@ import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import type { Isolation } from '../guests/transport.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
+import { maelstromProfile } from './trials/maelstromProfile.ts';
 import { directedProfile, formatProfile, parseProfile } from './trials/profileName.ts';
 
 /** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
@@ -29,17 +31,21 @@ export interface CampaignOptions {
   /** Run Python and JavaScript in the native guest too. A fallback sets it. */
   readonly native?: boolean;
   readonly maelstrom?: string;
+  /** The flag `--bin` named that program. */
+  readonly isBin?: true;
   /** The arguments of a Maelstrom program. */
   readonly args?: readonly string[];
   readonly challenge?: string;
   readonly topology?: string;
+  readonly failIf?: readonly string[];
+  readonly latencyDist?: string;
   /** Model options, as `name=value`. */
   readonly set: readonly string[];
   readonly bug?: string;
   readonly workload?: string;
   readonly profile?: string;
   readonly nodes?: number;
-  readonly concurrency?: number;
+  readonly concurrency?: Concurrency;
   readonly rate?: number;
   readonly timeLimit: number;
   readonly faults?: string;
@@ -56,6 +62,8 @@ export interface CampaignOptions {
   readonly isSlow?: true;
   /** Not a flag: the user did not give `timeLimit`. */
   readonly hasDefaultTimeLimit?: true;
+  /** Not a flag: this seed has the profile `maelstrom`, instead of its turn. */
+  readonly measuredSeed?: number;
 }
 
 export const simDefaults = { seeds: 100, timeLimit: 8, slowTimeLimit: 3 } as const;
@@ -83,9 +91,12 @@ const optionNames = [
     'isolation',
     'native',
     'maelstrom',
+    'isBin',
     'args',
     'challenge',
     'topology',
+    'failIf',
+    'latencyDist',
     'bug',
     'workload',
     'profile',
@@ -104,6 +115,7 @@ const optionNames = [
     'testFolder',
     'isSlow',
     'hasDefaultTimeLimit',
+    'measuredSeed',
   ] as const),
 ] satisfies readonly (keyof CampaignOptions)[];
 
@@ -125,6 +137,19 @@ export function selectsProgram({
   maelstrom,
 }: Partial<CampaignOptions>): boolean {
   return (system ?? submission ?? manifest ?? maelstrom) !== undefined;
+}
+
+/** Whether the options describe one particular run of a Maelstrom program, whose figures the user wants. */
+export function describesRun({ challenge, isBin, failIf }: Partial<CampaignOptions>): boolean {
+  return (challenge ?? isBin ?? failIf) !== undefined;
+}
+
+/** Names a Maelstrom program by the flag that the user gave. */
+export function withBin<Options extends Partial<CampaignOptions>>(
+  options: Options,
+): Omit<Options, 'maelstrom'> & Pick<RunSettings, 'maelstrom' | 'bin'> {
+  const { maelstrom, ...others } = options;
+  return options.isBin && maelstrom !== undefined ? { ...others, bin: maelstrom } : options;
 }
 
 /** The campaign of a reference model. Throws UsageError. */
@@ -164,8 +189,8 @@ export function campaignFor<Model extends System>(
   };
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
   const { revision } = parseProfile(flags.profile);
-  const profiles = rotationOf({ target, model, config, workload }, flags);
-  return { target, settings, ...bursts, profiles, revision };
+  const profiles = rotationOf({ target, model, config, workload }, withBin(flags));
+  return { target, settings, ...bursts, profiles, revision, measuredSeed: flags.measuredSeed };
 }
 
 export interface RepeatedSeeds {
@@ -187,7 +212,9 @@ export function simReproLine(
     (flags.system ?? flags.schedule) === undefined && flags.timeLimit === defaultTimeLimit(flags);
   // With the flag, a campaign needs no failover, and the profile `failover` gets no turn.
   const isCampaign = (profile === undefined || seeds > 1) && flags.test === undefined;
-  const isOmitted = isCampaign ? flags.hasDefaultTimeLimit === true : isDefault;
+  // That profile has the default of a real run.
+  const isMeasured = parseProfile(profile).name === maelstromProfile.name;
+  const isOmitted = isCampaign || isMeasured ? flags.hasDefaultTimeLimit === true : isDefault;
   const timeLimit = isOmitted ? undefined : flags.timeLimit;
   const { args = [] } = flags;
   const runs =
@@ -198,11 +225,12 @@ export function simReproLine(
           profile: formatProfile(directedProfile, parseProfile(flags.profile).revision),
         };
   const sandbox = flags.isolation === 'sandbox';
-  const words = flagArgs({ ...flags, ...runs, seed, timeLimit, sandbox }, [
-    ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge', 'native'] as const),
-    ...(['sandbox', 'test', 'seeds', 'seed', 'profile'] as const),
+  const words = flagArgs({ ...withBin(flags), ...runs, seed, timeLimit, sandbox }, [
+    ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'bin', 'challenge'] as const),
+    ...(['native', 'sandbox', 'test', 'seeds', 'seed', 'profile'] as const),
     ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
-    ...(['faults', 'faultInterval', 'tornWrites', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
+    ...(['faults', 'faultInterval', 'tornWrites', 'schedule', 'latency', 'latencyDist'] as const),
+    ...(['set', 'guarantee', 'bug', 'failIf'] as const),
   ]);
   return `npm run sim -- ${shellCommand([...words, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

@@ -15,7 +15,7 @@ import { Unsupported, UnsupportedInLanguage } from '../guests/machine.ts';
 import { simRuntime } from '../simulator/abilities.ts';
 import { planRun } from '../engine/plan.ts';
 import { Refusal } from '../engine/refusal.ts';
-import { campaignFor, type CampaignOptions } from './campaign.ts';
+import { campaignFor, withBin, type CampaignOptions } from './campaign.ts';
 import { planTrial, type Campaign } from './trials/trialPlan.ts';
 
 export interface ProgramCampaign {
@@ -34,7 +34,7 @@ async function open(options: CampaignOptions): Promise<ProgramCampaign> {
   // Opening a test runs its file.
   if (options.system !== undefined && options.isolation !== undefined)
     throw new UsageError(sandboxOnlyForServers);
-  const target = await openTarget(options, 'virtual');
+  const target = await openTarget(withBin(options), 'virtual');
   const virtual = await target.virtual?.(options.isolation);
   if (virtual === undefined) throw new UsageError(message('not-simulatable', { name: target.model.name }));
   const program = { ...virtual, isNative: options.native === true };
@@ -70,7 +70,7 @@ export function rethrowUnsupported(error: unknown, options: CampaignOptions): ne
 
 function realRunCommand(options: CampaignOptions): string {
   const { args = [] } = options;
-  const flags = flagArgs(options, [
+  const flags = flagArgs(withBin(options), [
     'model',
     'bug',
     'system',
@@ -78,6 +78,7 @@ function realRunCommand(options: CampaignOptions): string {
     'manifest',
     'rules',
     'maelstrom',
+    'bin',
     'challenge',
     'test',
     'workload',

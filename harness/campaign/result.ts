@@ -1,9 +1,10 @@
 /** The result of a campaign, and its verdict. */
 import type { Explanation } from '../contract/explanation.ts';
 import { withCoded, type Coded } from '../contract/messages/index.ts';
-import type { Results } from '../contract/results.ts';
+import type { Results, Traffic } from '../contract/results.ts';
+import { newestRevision } from '../contract/revisions.ts';
 import type { KeyLine } from '../contract/source.ts';
-import { Tally, type Summary } from './trials/tally.ts';
+import { Tally, type SeedTraffic, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
 import { kindsOf, type FailureKind } from './kinds.ts';
@@ -97,8 +98,16 @@ export interface SimShard {
   readonly trials: readonly Trial[];
 }
 
+/** The figures of one seed of a Maelstrom program. */
+export interface SimTraffic extends Traffic {
+  readonly seed: number;
+  /** The command that measures them again. */
+  readonly repro: string;
+}
+
 /** The output of `sim --json`, plus `valid` and `firstUnknown`. */
-export interface SimResult extends Omit<Summary, 'failures'> {
+export interface SimResult extends Omit<Summary, 'failures' | 'traffic'> {
+  readonly traffic?: SimTraffic;
   /** In seed order. */
   readonly failures: readonly SimFailure[];
   /** The same failures by kind. Absent if there is none. */
@@ -117,19 +126,38 @@ export function simFailureOf(trial: Trial, options: CampaignOptions): SimFailure
   return withCoded({ seed, profile, kind, explanation, coded, repro, ...(isUnrepeated && { isUnrepeated }) });
 }
 
-export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {
+export function simTrafficOf(
+  { profile, revision, ...traffic }: SeedTraffic,
+  options: CampaignOptions,
+): SimTraffic {
+  return { ...traffic, repro: simReproLine(options, { seed: traffic.seed, profile, revision }) };
+}
+
+export function simResultOf(
+  { traffic, ...summary }: Summary,
+  seedsPerMinute: number,
+  options: CampaignOptions,
+): SimResult {
   const failures = summary.failures.map((trial) => simFailureOf(trial, options));
   const kinds = kindsOf(summary.failures, (trial) => simReproLine(options, trial));
-  const unknownRepro = summary.firstUnknown
-    ? simReproLine(options, { seed: summary.firstUnknown.seed, profile: options.profile })
-    : undefined;
+  const unknownRepro = summary.firstUnknown ? unknownReproOf(summary.firstUnknown, options) : undefined;
   return {
     ...summary,
     failures,
     ...(kinds.length > 0 && { kinds }),
+    ...(traffic && { traffic: simTrafficOf(traffic, options) }),
     seedsPerMinute,
     ...(unknownRepro !== undefined && { unknownRepro }),
   };
+}
+
+function unknownReproOf(
+  { seed, profile }: NonNullable<Summary['firstUnknown']>,
+  options: CampaignOptions,
+): string {
+  if (options.measuredSeed === undefined) return simReproLine(options, { seed, profile: options.profile });
+  // Without its profile, the seed would be the first of its campaign, and so be measured.
+  return simReproLine(options, { seed, profile, revision: newestRevision });
 }
 
 export function summaryOf(trials: readonly Trial[]): Summary {
@@ -157,5 +185,6 @@ export function withSpelling(result: SimResult, spell: (command: string) => stri
     ...(unshrunk && { unshrunk: { ...unshrunk, repro: spell(unshrunk.repro) } }),
   }));
   const kinds = result.kinds?.map((kind) => ({ ...kind, repro: spell(kind.repro) }));
-  return { ...result, failures, ...(kinds && { kinds }) };
+  const traffic = result.traffic && { ...result.traffic, repro: spell(result.traffic.repro) };
+  return { ...result, failures, ...(kinds && { kinds }), ...(traffic && { traffic }) };
 }

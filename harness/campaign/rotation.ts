@@ -8,6 +8,7 @@ import { choose } from '../text/choice.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { Plan } from '../engine/plan.ts';
 import { laggardsProfile } from './laggards/profile.ts';
+import { maelstromProfile } from './trials/maelstromProfile.ts';
 import { suits } from './trials/ownFaults.ts';
 import {
   bytes,
@@ -31,6 +32,7 @@ const timingFlags = [
   'rate',
   'concurrency',
   'challenge',
+  'bin',
   'latency',
 ] as const;
 
@@ -54,7 +56,8 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
   const timing = flagArgs(flags, timingFlags);
   const { name } = parseProfile(flags.profile);
   if (name !== undefined && name !== directedProfile) {
-    const profile = choose('profile', simProfiles, name);
+    const known = planned.config.maelstrom === undefined ? simProfiles : [...simProfiles, maelstromProfile];
+    const profile = choose('profile', known, name);
     const isScripted = scriptedProfiles.includes(profile);
     if (isScripted && timing.length > 0)
       throw new UsageError(

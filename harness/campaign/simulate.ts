@@ -4,19 +4,28 @@ import { availableParallelism } from 'node:os';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { perNodeConcurrency } from '../contract/runOptions.ts';
 import { cutOffWarnings } from '../faults/scheduleLength.ts';
 import { revisionNotes, withNewestUnlessSeeded } from './trials/profileName.ts';
-import { Tally } from './trials/tally.ts';
+import { seedTrafficOf, Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { profileOf } from './trials/trialPlan.ts';
-import { selectsProgram, simDefaults, simSecondsMax, type CampaignOptions } from './campaign.ts';
+import {
+  describesRun,
+  selectsProgram,
+  simDefaults,
+  simSecondsMax,
+  type CampaignOptions,
+} from './campaign.ts';
 import {
   perMinute,
   simFailureOf,
   simResultOf,
+  simTrafficOf,
   type SeedRange,
   type SimFailure,
   type SimResult,
+  type SimTraffic,
 } from './result.ts';
 import { addToShard, seedsOfShard } from './shards.ts';
 import { SlowSeeds } from './slowSeeds.ts';
@@ -44,6 +53,8 @@ export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   readonly onProgress?: (progress: SimProgress) => void;
   /** Called with the first failure that is found, if more seeds or its shrinking are still to come. */
   readonly onFirstFailure?: (failure: SimFailure) => void;
+  /** Called with the figures of the first seed, if it was measured and more seeds are still to come. */
+  readonly onTraffic?: (traffic: SimTraffic) => void;
   /** Called about once a second for each seed that takes longer, with what it is doing. */
   readonly onSlowSeed?: (status: Phrase) => void;
   readonly onTestProgress?: (done: number, count: number) => void;
@@ -85,7 +96,8 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };
   for (const note of revisionNotes(options)) options.onNote?.(note);
   let hasWarned = false;
-  return Workers.use(withNewestUnlessSeeded(options), signal, async (workers) => {
+  const measured = describesRun(options) && options.profile === undefined && { measuredSeed: all.first };
+  return Workers.use({ ...withNewestUnlessSeeded(options), ...measured }, signal, async (workers) => {
     const { assumptions = [] } = workers.campaign.target;
     if (!hasWarned) for (const assumption of assumptions) options.onWarning?.(assumption);
     hasWarned = true;
@@ -123,6 +135,8 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
     tally.add(trial);
     const isFirstFailure = trial.outcome === 'failed' && tally.failureCount === 1;
     const goesOn = tally.seeds < range.count && stopsAtFailure !== true;
+    const traffic = trial.seed === all.first && tally.seeds < range.count ? seedTrafficOf(trial) : undefined;
+    if (traffic !== undefined) options.onTraffic?.(simTrafficOf(traffic, flags));
     if (isFirstFailure && (goesOn || options.shrink === true))
       options.onFirstFailure?.(simFailureOf(trial, flags));
     if (shard !== undefined) addToShard(trials, trial);
@@ -201,12 +215,21 @@ function inSeedOrder(first: number, add: (trial: Trial) => void): (trial: Trial)
 }
 
 export function validate(options: SimOptions): void {
-  const requireInteger = (name: string, value: number | undefined, min: number, max: number): void => {
-    if (value !== undefined && !(Number.isInteger(value) && value >= min && value <= max))
+  const requireInteger = (
+    name: string,
+    value: number | string | undefined,
+    min: number,
+    max: number,
+  ): void => {
+    const isValid = typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max;
+    if (value !== undefined && !isValid)
       throw new UsageError(`${name} must be an integer from ${min} to ${max}, not ${value}`);
   };
+  const { concurrency } = options;
+  const isPerNode = typeof concurrency === 'string' && perNodeConcurrency.test(concurrency);
+  const counts = { ...options, concurrency: isPerNode ? Number.parseInt(concurrency, 10) : concurrency };
   for (const [name, [min, max]] of Object.entries(simBounds))
-    requireInteger(name, options[name as keyof typeof simBounds], min, max);
+    requireInteger(name, counts[name as keyof typeof simBounds], min, max);
   requireInteger('shard.of', options.shard?.of, ...simBounds.seeds);
   requireInteger('shard.number', options.shard?.number, 1, options.shard?.of ?? 1);
   for (const name of ['timeLimit', 'faultInterval'] as const) {

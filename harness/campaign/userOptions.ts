@@ -21,6 +21,7 @@ const plainOptions = [
   'native',
   'challenge',
   'topology',
+  'latencyDist',
   'workload',
   'guarantee',
   'seeds',
@@ -62,7 +63,7 @@ function profileFaults({ profile: given, seeds }: SimOptions): GivenFaults | und
 
 function rejectAnyChange(given: SimOptions): void {
   const changes = [
-    ...flagArgs(given, [...plainOptions, 'set']),
+    ...flagArgs(given, [...plainOptions, 'set', 'failIf']),
     ...(given.shard === undefined ? [] : ['--shard']),
   ];
   if (changes.length > 0)
@@ -83,6 +84,7 @@ function rejectChanges(path: string, given: SimOptions): void {
   const changes = [
     ...flagArgs(given, otherValues),
     ...flagArgs({ set: given.set?.filter((pair) => !stored.set.includes(pair)) }, ['set']),
+    ...flagArgs(given, ['failIf']),
     ...(given.shard === undefined ? [] : ['--shard']),
   ];
   if (changes.length > 0)

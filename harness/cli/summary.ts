@@ -241,7 +241,7 @@ function lostLine({ figures, checkers, valid }: Results, lost: number, language:
 }
 
 /** The metrics of Maelstrom runs, and whether a challenge is solved. */
-function trafficLines({ traffic }: Results, language: Language): string[] {
+export function trafficLines({ traffic }: Pick<Results, 'traffic'>, language: Language): string[] {
   const words = summaryWords[language];
   if (traffic === undefined) return [];
   const { messagesPerOperation: messages, spreadMs, availability, missed = [], challenge } = traffic;

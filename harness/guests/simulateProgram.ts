@@ -248,6 +248,7 @@ function resultOf(
   const result = simulation.result();
   return {
     ...result,
+    probes: { ...result.probes, ...transport?.probes?.() },
     warnings: transport?.problems?.() ?? [],
     caveats: [
       ...(result.caveats ?? []),

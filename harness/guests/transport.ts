@@ -130,6 +130,8 @@ export interface GuestTransport extends Pick<VirtualCluster, 'network' | 'ask'> 
   sockets?(node: NodeId, step: (run: () => void) => void): Sockets;
   /** Like `ask`, but the request and its response take no time. */
   readonly inspect?: VirtualCluster['ask'];
+  /** Counts that join the probes of the run. */
+  probes?(): Readonly<Record<string, number>>;
   /** Protocol errors of the program. */
   problems?(): readonly Phrase[];
   /** What the user should know whatever the verdict. Equal ones of several seeds are shown once. */

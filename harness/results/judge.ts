@@ -30,6 +30,8 @@ export interface JudgedPlan extends Pick<
   'config' | 'workload' | 'inCampaign' | 'defaultFaults'
 > {
   readonly model: System;
+  /** A simulated run with the settings of a real one. The traffic of any other seed says nothing about a challenge. */
+  readonly isMeasured?: boolean;
   readonly target?: {
     /** Adds metrics of the links' traffic. It must not change the verdict. */
     extendResults?(
@@ -97,7 +99,7 @@ function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recor
           ],
         })
       : withFailure(checked, failure);
-  if (linkCounts === undefined) return results;
+  if (linkCounts === undefined && plan.isMeasured !== true) return results;
   return plan.target?.extendResults?.(results, { config: plan.config, interrupted }) ?? results;
 }
 

@@ -40,7 +40,8 @@ const slowCounts = { scenario: 14, seed: 2, test: 3 };
 export async function retry(scenario: Scenario, search: Search): Promise<readonly Stage[]> {
   const { workers } = search;
   const { seed } = scenario;
-  const { isSlow, concurrency } = workers.options;
+  const { isSlow, concurrency: given } = workers.options;
+  const concurrency = typeof given === 'string' ? Number.parseInt(given, 10) * scenario.nodes : given;
   const count = isSlow ? slowCounts : counts;
   if (workers.campaign.test !== undefined && scenario.actions === undefined) {
     // The scenario was the original seed, and a test's seeds differ only in their timing.

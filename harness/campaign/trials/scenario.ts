@@ -19,6 +19,7 @@ import { laggardsProfile } from '../laggards/profile.ts';
 import { sessionIn } from '../session/parse.ts';
 import type { TimedMove } from '../session/session.ts';
 import { planSession } from '../session/sessionPlan.ts';
+import { maelstromProfile } from './maelstromProfile.ts';
 import { timedProfiles } from './profiles.ts';
 import { limitedTo } from './randomRounds.ts';
 import { roundsProfile, syncsProfile } from './roundsProfile.ts';
@@ -155,7 +156,8 @@ export function planScenario<Model extends System>(
     slowSyncs: admitsDelays(plan) ? scenario.slowSyncs : undefined,
     threadPauses: admitsDelays(plan) ? scenario.threadPauses : undefined,
   };
-  return { ...plan, personality, revision };
+  // A scenario may have been shrunk or edited, so its figures would not be those of the challenge.
+  return { ...plan, personality, revision, isMeasured: false };
 }
 
 function withoutProtocol<Model extends System>(campaign: Campaign<Model>): Campaign<Model> {
@@ -183,7 +185,9 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
   const scriptedProfile = scriptedProfileOf(scenario);
   const timed = scriptedProfile === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
   const settings = { ...campaign.settings, nodes, timeLimit, ignoresRegions, ...timed };
-  const profiles = [scriptedProfile ?? choose('profile', timedProfiles, scenario.profile)];
+  const profiles = [
+    scriptedProfile ?? choose('profile', [...timedProfiles, maelstromProfile], scenario.profile),
+  ];
   const plan = planTrial({ ...campaign, settings, profiles }, seed);
   const { workload, personality, prng } = plan;
   // The program may claim less than when the rounds were stored.

@@ -14,7 +14,7 @@ import { TraceHash } from '../../simulator/traceHash.ts';
 import { AccountTally, type Account } from './account.ts';
 import { GaveUpTally, isGaveUp } from './gaveUp.ts';
 import type { Trial } from './trial.ts';
-import type { Gap } from '../../contract/results.ts';
+import type { Gap, Traffic } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { unionOf, type Checked } from '../../results/checked.ts';
 import { notInjectedIn } from '../../results/evidence/campaign.ts';
@@ -23,6 +23,8 @@ import { countOf, isUnknown, isVacuous, noRuns, verdictOfRuns, withRun } from '.
 import type { FailoverReport } from '../../contract/failover.ts';
 import type { NeverRan } from '../../contract/source.ts';
 import { StatementTally } from '../../simulator/statements.ts';
+
+export interface SeedTraffic extends Traffic, Pick<Trial, 'seed' | 'profile' | 'revision'> {}
 
 export interface Summary extends Coded {
   readonly valid: Validity;
@@ -46,6 +48,8 @@ export interface Summary extends Coded {
   readonly notInjected: readonly string[];
   /** Over all seeds. Absent for leaderless systems. */
   readonly failover?: FailoverReport;
+  /** Of the first seed that missed a threshold or its challenge, or else of the first that was measured. */
+  readonly traffic?: SeedTraffic;
   /** Only for a pass of seeds with random faults. */
   readonly account?: Account;
   /** What the verdicts of some seeds do not cover. */
@@ -61,6 +65,7 @@ export interface Summary extends Coded {
   /** The first seed with an unknown verdict, and the reason; null if there is none. */
   readonly firstUnknown: {
     readonly seed: number;
+    readonly profile?: string;
     readonly reason: string;
     readonly coded?: readonly Message[];
     readonly isAbandoned?: true;
@@ -82,6 +87,8 @@ export class Tally {
   private totals = noRuns;
   private firstUnknown: Trial | undefined;
   private firstVacuous: Trial | undefined;
+  private firstMeasured: Trial | undefined;
+  private firstMiss: Trial | undefined;
   private operations = 0;
   private virtualMs = 0;
 
@@ -105,6 +112,8 @@ export class Tally {
     if (trial.outcome === 'failed') this.failures.push(trial);
     if (isUnknown(trial.outcome)) this.firstUnknown = earlierOf(this.firstUnknown, trial);
     if (isVacuous(trial.outcome)) this.firstVacuous = earlierOf(this.firstVacuous, trial);
+    if (trial.traffic) this.firstMeasured = earlierOf(this.firstMeasured, trial);
+    if (trial.traffic && isMiss(trial.traffic)) this.firstMiss = earlierOf(this.firstMiss, trial);
     for (const [name, count] of Object.entries(trial.probes))
       this.probes.set(name, (this.probes.get(name) ?? 0) + count);
   }
@@ -130,6 +139,7 @@ export class Tally {
     const { totals, firstUnknown: first } = this;
     const { valid, gaps } = verdictOfRuns(totals);
     const neverRan = this.failures.length === 0 ? this.statements.neverRan() : [];
+    const traffic = seedTrafficOf(this.firstMiss ?? this.firstMeasured);
     const account = valid === true ? this.accounts.account(this.failover) : undefined;
     return withCoded({
       valid,
@@ -144,6 +154,7 @@ export class Tally {
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
       notInjected: notInjectedIn(totals.evidence),
       ...(this.failover && { failover: this.failover }),
+      ...(traffic && { traffic }),
       ...(account && { account }),
       caveats: [...this.sortedCaveats(), ...this.gaveUp.caveats, ...vacuousCaveats(this.firstVacuous)],
       ...(this.checked && { checked: this.checked }),
@@ -155,11 +166,22 @@ export class Tally {
           ? null
           : withCoded({
               seed: first.seed,
+              profile: first.profile,
               reason: phraseOf(first, first.unknown ?? ''),
               ...(first.isAbandoned && { isAbandoned: true }),
             }),
     });
   }
+}
+
+export function seedTrafficOf(trial: Trial | undefined): SeedTraffic | undefined {
+  if (trial?.traffic === undefined) return undefined;
+  const { traffic, seed, profile, revision } = trial;
+  return { ...traffic, seed, profile, revision };
+}
+
+function isMiss({ missed, challenge }: Traffic): boolean {
+  return missed !== undefined || (challenge?.isSolved === false && challenge.unmet === undefined);
 }
 
 function earlierOf(known: Trial | undefined, trial: Trial): Trial {

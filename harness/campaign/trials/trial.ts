@@ -12,7 +12,7 @@ import {
   withCoded,
   type Coded,
 } from '../../contract/messages/index.ts';
-import type { InternalFailure, Ledger, Results } from '../../contract/results.ts';
+import type { InternalFailure, Ledger, Results, Traffic } from '../../contract/results.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { Crash } from '../../contract/crash.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
@@ -99,6 +99,8 @@ export interface Trial extends Coded {
   /** The witnesses that the campaign needs of all its seeds together. */
   readonly ledger?: Ledger;
   readonly failover?: FailoverReport;
+  /** Only in the profile `maelstrom`. */
+  readonly traffic?: Traffic;
   /** Set in a campaign unless it failed, except in the shards of older releases. */
   readonly account?: SeedAccount;
   /** What the verdict does not cover, such as replicas that could not be compared. */
@@ -113,6 +115,9 @@ export interface Trial extends Coded {
 
 /** The search budget that all checkers of a run share, many times what a typical run needs. */
 const searchNodesMax = 2_000_000;
+
+/** The time that values take to spread comes from a checker that brief results leave out. */
+const measuringDepth = { strongest: 'never', measured: 'always', minimisedMax: 1 } as const;
 
 /** Shorter than in real runs, since no machine is overloaded here. With `--latency`, the real timeouts apply. */
 const timings: Partial<RunTimings> = { attemptTimeoutMs: 400, operationTimeoutMs: 1200, leaderPollMs: 1000 };
@@ -161,7 +166,11 @@ export function runSetupOf(plan: SimPlan, run: PlannedRun = runnerOf(plan)): Run
 
 /** The brief results of a simulated run. Their budget counts steps, so they are the same on every machine. */
 export function judgeTrial(plan: JudgedPlan, recorded: Recorded): Results {
-  return judge(plan, recorded, { budget: nodeBudget(searchNodesMax), isBrief: true });
+  const effort = { budget: nodeBudget(searchNodesMax), isBrief: true };
+  if (plan.isMeasured !== true) return judge(plan, recorded, effort);
+  // Like a real run, it needs all the evidence itself.
+  const { inCampaign: _, ...alone } = plan;
+  return judge(alone, recorded, { ...effort, depth: measuringDepth });
 }
 
 /** Condenses a run and its results to what a tally needs. */
@@ -173,10 +182,12 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   const aim =
     isRounds || plan.config.failover === 'fixed-leader' ? 'none' : leaderAimOf(plan.config, plan.model);
   const faults = seedFaults(plan, history, results.ledger);
-  const outcome = outcomeOfRun(results, simulated, {
+  const counted = outcomeOfRun(results, simulated, {
     hasFault: faults.injected.length > 0,
     isGenerated: plan.actions !== undefined,
   });
+  // Other seeds cannot make up for the one that decides a challenge.
+  const outcome = plan.isMeasured && isVacuous(counted) ? 'missed' : counted;
   const caveats = [
     ...events.flatMap(hiddenReplicaWarnings),
     ...unknownLeaderWarnings(events, aim),
@@ -204,6 +215,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     faults,
     ...(results.ledger && { ledger: pooledIn(results.ledger) }),
     ...(results.failover && { failover: results.failover }),
+    ...(results.traffic && { traffic: results.traffic }),
     ...(plan.inCampaign && outcome !== 'failed' && { account: seedAccount(plan, history, results) }),
     ...(caveats.length > 0 && { caveats }),
     ...(sampled && { invariants: sampled.invariants }),

@@ -31,6 +31,7 @@ import { laggardsProfile } from '../laggards/profile.ts';
 import type { Session } from '../session/session.ts';
 import type { RunParameters, SimProfile } from './simProfile.ts';
 import { randomLoad, usualLoad, type Load } from './load.ts';
+import { maelstromProfile } from './maelstromProfile.ts';
 import { faultsOfSeed } from './ownFaults.ts';
 import { busier, randomRounds, withFollowers } from './randomRounds.ts';
 import { networkFor, roundCount, roundsProfile, syncsProfile } from './roundsProfile.ts';
@@ -49,6 +50,8 @@ export interface Campaign<Model extends System = NodeModel> {
   readonly settings: PlanSettings & { readonly workload: string };
   /** Consecutive seeds use these in turn. */
   readonly profiles: readonly SimProfile[];
+  /** This seed has the profile `maelstrom` instead. */
+  readonly measuredSeed?: number | undefined;
   /** See contract/revisions.ts. Default: the newest. */
   readonly revision?: number | undefined;
   /** If set, a few operations come in bursts during this time, instead of at a steady rate. */
@@ -77,6 +80,8 @@ export interface TrialPlan<Model extends System = System> extends SimPlan<Model>
   readonly simProfile: Pick<SimProfile, 'name'>;
   /** Set for a seed with random faults, which may have none. A directed test or a session stands alone. */
   readonly inCampaign?: true;
+  /** As in `JudgedPlan`. */
+  readonly isMeasured?: boolean;
   /** The faults that the profile asked for, including those that do not apply. Absent if the user chose the faults. */
   readonly profileFaults?: readonly string[];
   /** Set by `withLapses`. */
@@ -116,7 +121,8 @@ const threadPausesShare = 0.75;
 /** A shorter seed may end before its first fault. */
 const shortenedSecondsMin = 0.375;
 
-export function profileOf({ profiles }: Campaign<System>, seed: number): SimProfile {
+export function profileOf({ profiles, measuredSeed }: Campaign<System>, seed: number): SimProfile {
+  if (seed === measuredSeed) return maelstromProfile;
   const profile = profiles[seed % profiles.length];
   if (profile === undefined) throw new RangeError('there are no profiles');
   return profile;
@@ -138,8 +144,32 @@ function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number)
   if (profile === syncsProfile) return withSlowSyncs(withPowerLosses(planRounds(campaign, seed)), campaign);
   if (profile === laggardsProfile)
     return withSlowSyncs(withPowerLosses(planLaggards(campaign, seed)), campaign);
-  const plan = withAddedFaults(planProfile(campaign, seed), campaign);
+  const plan =
+    profile === maelstromProfile
+      ? planMeasured(campaign, seed)
+      : withAddedFaults(planProfile(campaign, seed), campaign);
   return claimsToSurviveAll(plan) ? { ...plan, stalls: { atEnd: 'if-stuck' }, awaitsCatchUp: true } : plan;
+}
+
+/** The settings of a real run, on a network that has only their latency. The seed decides the operations, faults and timing. */
+function planMeasured<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
+  const { target, revision } = campaign;
+  const { timeLimit: _, hasDefaultTimeLimit, ...untimed } = campaign.settings;
+  const own = hasDefaultTimeLimit && untimed.entries === undefined ? untimed : campaign.settings;
+  const plan = planRun(target, { ...target.settings, ...own, seed, revision }, simRuntime);
+  return {
+    ...plan,
+    simProfile: maelstromProfile,
+    inCampaign: true,
+    isMeasured: true,
+    personality: quietAt(plan.config.latency),
+    prng: createPrng(`${maelstromProfile.name}/${seed}`),
+  };
+}
+
+function quietAt(latency: string | undefined): Personality {
+  if (latency === undefined) return quietPersonality;
+  return { ...quietPersonality, network: { ...quietPersonality.network, travel: networkNamed(latency) } };
 }
 
 /** For a timed seed. A given schedule stays as it is, and given faults get no others. */
@@ -372,12 +402,7 @@ export function planTest<Model extends System>(
     ? planSearch(seeded, simRuntime, source)
     : planDirected(seeded, test, simRuntime, source.omittedSteps);
   const preempts = isSearch && createPrng(`preemption/${seed}`).chance(preemptingShare);
-  const { latency } = plan.config;
-  const network = {
-    ...quietPersonality.network,
-    ...(latency !== undefined && { travel: networkNamed(latency) }),
-  };
-  const personality = { ...quietPersonality, network, ...(preempts && { preempts }) };
+  const personality = { ...quietAt(plan.config.latency), ...(preempts && { preempts }) };
   return {
     ...plan,
     ...(isSearch && { excessMessagesMax }),

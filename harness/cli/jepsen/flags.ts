@@ -1,34 +1,22 @@
 /** The flags of `jepsen`, and the settings of a run that they make. Defaults belong to the engine; help only mentions them. */
 import { Option, type Command } from 'commander';
-import {
-  perNodeConcurrency,
-  runLimits,
-  type Concurrency,
-  type RunSettings,
-} from '../../contract/runOptions.ts';
+import type { RunSettings } from '../../contract/runOptions.ts';
 import { faultsDefault, usualFaults } from '../../faults/index.ts';
 import { runDefaults } from '../../results/repro.ts';
-import { wholeNumber } from '../flagValues.ts';
+import {
+  addMaelstromAliases,
+  concurrencyFlag,
+  isMaelstromAlias,
+  maelstromFlags,
+  nodesFlag,
+} from '../maelstromFlags.ts';
 import { modelFlags } from '../modelFlags.ts';
 import { argumentSettings } from '../pathArgument.ts';
 import { reporterFlag } from '../reporters.ts';
-import { addAlias, addFlags, commonFlags, flag, type SharedFlag } from '../sharedFlags.ts';
+import { addAlias, addFlags, commonFlags, flag } from '../sharedFlags.ts';
 
-/** Maelstrom's flags, and their Ordeal equivalents. */
-const maelstromAliases: Readonly<Record<string, SharedFlag>> = {
-  '-w': 'workload',
-  '--node-count': 'nodes',
-  '--nemesis': 'faults',
-  '--nemesis-interval': 'fault-interval',
-  '--consistency-models': 'guarantee',
-  '--test-count': 'seeds',
-};
-/** Aliases for `--set`. The option name is the flag in camel case. */
-const maelstromOptions = ['--key-count', '--max-txn-length', '--max-writes-per-key'];
-/** Accepted and ignored: node output and messages are always logged. */
-const maelstromLogFlags = ['--log-stderr', '--log-net-send', '--log-net-recv'];
 /** Flags that are not settings themselves. */
-const otherFlags = new Set(['json', 'reporter', 'language', 'availability', 'repeat']);
+const otherFlags = new Set(['json', 'reporter', 'language', 'repeat']);
 
 export function addRunFlags(command: Command): Command {
   const { concurrency, rate, timeLimitSeconds } = runDefaults;
@@ -48,16 +36,12 @@ export function addRunFlags(command: Command): Command {
       flag('submission', { byDefault: 'the nearest submission.json' }),
       flag('manifest'),
       flag('rules'),
-      flag('nodes', { parse: nodeCount }),
+      nodesFlag(),
     ],
     'Workload:': [
       flag('workload'),
       flag('guarantee', { byDefault: 'what the system claims' }),
-      flag('concurrency', {
-        help: "number of clients, such as 5, or '2n' for two per node",
-        byDefault: concurrency,
-        parse: clients,
-      }),
+      concurrencyFlag(concurrency),
       flag('rate', { byDefault: rate }),
     ],
     'Faults and network:': [
@@ -72,12 +56,7 @@ export function addRunFlags(command: Command): Command {
       ),
       flag('sandbox', { help: 'isolate each node and limit its resources; needs --network netns' }),
     ],
-    'Maelstrom:': [
-      flag('maelstrom'),
-      flag('challenge'),
-      flag('topology'),
-      flag('fail-if', { help: "exit 99 on a condition such as 'msgs-per-op>30'" }),
-    ],
+    'Maelstrom:': maelstromFlags(),
     'Output:': [
       flag('out', { byDefault: 'runs' }),
       reporterFlag(),
@@ -90,35 +69,10 @@ export function addRunFlags(command: Command): Command {
 
 /** Returns only the flags that the user typed, so that a challenge or a submission can supply the rest. */
 export function settingsIn(command: Command): RunSettings {
-  const aliases = [...Object.keys(maelstromAliases), ...maelstromOptions, ...maelstromLogFlags].map((alias) =>
-    new Option(alias).attributeName(),
-  );
   const typed = Object.entries(command.opts()).filter(
     ([name]) =>
-      command.getOptionValueSource(name) === 'cli' && !otherFlags.has(name) && !aliases.includes(name),
+      command.getOptionValueSource(name) === 'cli' && !otherFlags.has(name) && !isMaelstromAlias(name),
   );
   const { seeds, ...settings }: RunSettings & { readonly seeds?: number } = Object.fromEntries(typed);
   return { ...settings, ...(seeds !== undefined && { repeat: seeds }), ...argumentSettings(command) };
-}
-
-/** Lets the command lines of Maelstrom's documentation run unchanged. */
-function addMaelstromAliases(command: Command): Command {
-  command
-    .addOption(new Option('--latency-dist <kind>').choices(['constant', 'uniform', 'exponential']).hideHelp())
-    .addOption(new Option('--bin <program>').hideHelp());
-  addAlias(command, '--availability', 'fail-if', (share) => `availability<${share === 'total' ? 1 : share}`);
-  for (const [alias, name] of Object.entries(maelstromAliases)) addAlias(command, alias, name);
-  for (const alias of maelstromOptions)
-    addAlias(command, alias, 'set', (value) => `${new Option(alias).attributeName()}=${value}`);
-  for (const ignored of maelstromLogFlags) command.addOption(new Option(ignored).hideHelp());
-  return command;
-}
-
-/** Maelstrom's `--nodes` lists names. Only their number matters here. */
-function nodeCount(text: string): number {
-  return wholeNumber(...runLimits.nodes)(/^n\d+(,n\d+)*$/.test(text) ? `${text.split(',').length}` : text);
-}
-
-function clients(text: string): Concurrency {
-  return perNodeConcurrency.test(text) ? (text as Concurrency) : wholeNumber(...runLimits.concurrency)(text);
 }

@@ -9,6 +9,7 @@ import type { Checked, RunProgress, RunResult, RunSettings } from '../../contrac
 import { runTestWith } from '../../engine/runTest.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { doctorCommand } from '../doctor.ts';
+import { exitCodeOf } from '../exitCode.ts';
 import { listCommand } from '../list.ts';
 import { noteUnrevealedBug } from '../modelFlags.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
@@ -100,12 +101,6 @@ function tally(result: RunResult, runs: number, language: Language): string {
   if (result.valid === 'unknown') return marked('unknown', words.oneUnknown(runs, result.seed));
   const isValid = exitCodeOf(result) === exitCodes.valid;
   return marked(isValid, isValid ? words.allValid(runs) : words.runFailed(runs, result.seed));
-}
-
-function exitCodeOf({ valid, traffic }: RunResult): number {
-  if (valid === 'unknown') return exitCodes.unknown;
-  if (!valid) return exitCodes.invalid;
-  return traffic?.missed === undefined ? exitCodes.valid : exitCodes.threshold;
 }
 
 /** A directed test is the same test with or without these flags, so scripts may keep passing them. */

@@ -1,14 +1,15 @@
 /** The progress of a campaign on stderr: one repainted line on a terminal, otherwise a line every ten seconds. */
 import { legible } from '../../../reports/data/text.ts';
 import type { Language } from '../../contract/language.ts';
-import { phraseIn, phraseOf } from '../../contract/messages/index.ts';
+import { localized, phraseIn, phraseOf } from '../../contract/messages/index.ts';
 import type { SimOptions, SimProgress } from '../../campaign/simulate.ts';
-import type { SimFailure } from '../../campaign/result.ts';
+import type { SimFailure, SimTraffic } from '../../campaign/result.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { spelled } from '../spelling.ts';
 import { canRepaint, printNote, showStatus } from '../terminal.ts';
 import { warningLine } from '../words.ts';
 import { kindText } from './summary.ts';
+import { measuredLines } from './traffic.ts';
 import { simWords } from './words.ts';
 
 export function progressPrinter(
@@ -18,6 +19,7 @@ export function progressPrinter(
   SimOptions,
   | 'onProgress'
   | 'onFirstFailure'
+  | 'onTraffic'
   | 'onSlowSeed'
   | 'onTestProgress'
   | 'onShrink'
@@ -29,6 +31,7 @@ export function progressPrinter(
   return {
     ...seedsPrinter(options, language),
     onFirstFailure: (failure) => printNote(firstFailureLines(failure, language).map(legible).join('\n')),
+    onTraffic: (traffic) => printNote(earlyTrafficLines(traffic, language).map(legible).join('\n')),
     onTestProgress: (done, count) => showStatus(`${done}/${count} ${words.tests}`),
     onShrink: (seed) => showProgress(words.shrinking(seed)),
     onRetry: () => showProgress(words.retrying),
@@ -46,6 +49,10 @@ function firstFailureLines(failure: SimFailure, language: Language): readonly st
     `  ${headline}`,
     `  ${commandIn(spelled(repro), language)}`,
   ];
+}
+
+function earlyTrafficLines(traffic: SimTraffic, language: Language): readonly string[] {
+  return measuredLines(localized({ ...traffic, repro: spelled(traffic.repro) }, language), [], language);
 }
 
 function seedsPrinter(

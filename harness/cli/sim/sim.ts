@@ -12,6 +12,7 @@ import { simProfiles } from '../../campaign/trials/profiles.ts';
 import { effectiveOptions } from '../../campaign/userOptions.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
+import { addMaelstromAliases, concurrencyFlag, maelstromFlags, nodesFlag } from '../maelstromFlags.ts';
 import { modelFlags, noteUnrevealedBug } from '../modelFlags.ts';
 import { argumentSettings } from '../pathArgument.ts';
 import { reporterFlag, type OutputFlags } from '../reporters.ts';
@@ -26,6 +27,7 @@ import { printCampaign } from './summary.ts';
 import { printTests } from './tests.ts';
 
 interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
+  readonly bin?: string;
   readonly sandbox?: boolean;
   readonly debug?: string;
   readonly failFast?: boolean;
@@ -36,7 +38,7 @@ export function simCommand(): Command {
     .description('Simulate many runs in virtual time, each exactly reproducible')
     .argument('[path]', 'the folder of your program, or a file with your own test')
     .allowExcessArguments(true);
-  addSimFlags(command)
+  addMaelstromAliases(addSimFlags(command))
     .addHelpText('after', `\n${examples}`)
     .action(simulateCampaign)
     .hook('postAction', noteUnrevealedBug);
@@ -67,12 +69,12 @@ function addSimFlags(command: Command): Command {
         '--native',
         'simulate Python and JavaScript at their system calls (default: only if needed)',
       ),
-      flag('nodes', { byDefault: 'random' }),
+      nodesFlag({ byDefault: 'random' }),
     ],
     'Workload:': [
       flag('workload'),
       flag('guarantee', { byDefault: 'what the system claims' }),
-      flag('concurrency', { byDefault: 'random' }),
+      concurrencyFlag('random'),
       flag('rate', { byDefault: 'random' }),
       flag('time-limit', {
         help: 'virtual time per run',
@@ -91,7 +93,7 @@ function addSimFlags(command: Command): Command {
       flag('schedule'),
       flag('latency', { byDefault: 'random' }),
     ],
-    'Maelstrom:': [flag('maelstrom'), flag('challenge'), flag('topology')],
+    'Maelstrom:': maelstromFlags(),
     'Execution:': [
       flag('jobs', { byDefault: 'one per core' }),
       flag('shard'),
@@ -122,16 +124,21 @@ const examples = `Examples:
   npm run sim -- merge 1.json 2.json 3.json
 
 Exit codes: 0 no violation, 1 violation, 2 unknown, 3 the program does not start,
-130 interrupted, 254 usage error, 255 internal error.
+99 --fail-if, 130 interrupted, 254 usage error, 255 internal error.
 Models, options and bugs: npm run list
 Manual: harness/docs/simulation.md`;
 
 async function simulateCampaign(_path: unknown, given: Flags, command: Command): Promise<void> {
-  const { json, language, reporter, debug, sandbox = false, failFast = false, ...flags } = given;
+  const { json, language, reporter, debug, bin, sandbox = false, failFast = false, ...flags } = given;
   if (failFast && (flags.test !== undefined || flags.replay !== undefined))
     throw new UsageError(message('fail-fast-needs-campaign'));
   const output = { json, language, reporter };
-  const selected = argumentSettings(command);
+  if (bin !== undefined && flags.maelstrom !== undefined)
+    throw new UsageError(message('cli.two-targets', { path: bin, other: `--maelstrom ${flags.maelstrom}` }));
+  const selected = {
+    ...argumentSettings(command),
+    ...(bin !== undefined && { maelstrom: bin, isBin: true as const }),
+  };
   const options = effectiveOptions({ ...flags, ...selected, ...(sandbox && { isolation: 'sandbox' }) });
   if (debug !== undefined) return runDebugger(debug, options, output);
   const why = sandbox ? whyNoOfflineSandbox() : null;

@@ -10,12 +10,13 @@ import type { SkippedRun } from '../../campaign/replay/storedFailures.ts';
 import { replaySuite, type SuiteResult, type SuiteRun } from '../../campaign/replay/suite.ts';
 import type { SimResult } from '../../campaign/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
+import { exitCodeOf } from '../exitCode.ts';
 import { type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
 import { paragraph } from '../summary.ts';
 import { print } from '../terminal.ts';
 import { commandLine, reportLine, sharedWords, warningLine } from '../words.ts';
-import { campaignFields, exitCodeOf, reportCases, secondsOf, whyUnknown } from './summary.ts';
+import { campaignFields, reportCases, secondsOf, whyUnknown } from './summary.ts';
 import { triedLines } from './tried.ts';
 import { simWords } from './words.ts';
 
@@ -36,7 +37,7 @@ export async function printSuite(
   if (json) process.stdout.write(`${suiteJson(suite)}\n`);
   else print(`\n${totalsText(suite, language)}`);
   reportCases(reporter, cases);
-  process.exitCode = options.signal?.aborted === true ? exitCodes.interrupted : exitCodeOf(suite.valid);
+  process.exitCode = options.signal?.aborted === true ? exitCodes.interrupted : exitCodeOf(suite);
 }
 
 function suiteJson(suite: SuiteResult): string {

@@ -9,7 +9,6 @@ import { guarantees } from '../../contract/guarantee.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import { stallKind } from '../../contract/results.ts';
-import type { Validity } from '../../contract/verdict.ts';
 import { shownOfEachKind } from '../../campaign/kinds.ts';
 import {
   withSpelling,
@@ -24,6 +23,7 @@ import { strongest } from '../../verdict/levels.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { failoverLines } from '../../../reports/data/failover.ts';
+import { exitCodeOf } from '../exitCode.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
 import { explanationLines, heldLine, marked } from '../summary.ts';
@@ -31,6 +31,7 @@ import { print } from '../terminal.ts';
 import { commandLine, eventsLine, reportLine, sharedWords, warningLine } from '../words.ts';
 import { unstyled } from '../wrap.ts';
 import { behavedLines, notInjectedLines, testedLines, untestedLines } from './account.ts';
+import { measuredLines } from './traffic.ts';
 import { replayHeadline, triedLines } from './tried.ts';
 import { neverRanLines, sourceLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
@@ -40,8 +41,10 @@ export function printCampaign(result: SimResult, { json, language, reporter }: O
   const text = campaignSummary(withSpelling(result, spelled), language);
   if (json) process.stdout.write(`${campaignJson(result)}\n`);
   else print(text);
-  reportCases(reporter, [caseOfText('verdict', result.valid, secondsOf(result), unstyled(text))]);
-  process.exitCode = exitCodeOf(result.valid);
+  const code = exitCodeOf(result);
+  const valid = code === exitCodes.threshold ? false : result.valid;
+  reportCases(reporter, [caseOfText('verdict', valid, secondsOf(result), unstyled(text))]);
+  process.exitCode = code;
 }
 
 export function reportCases(reporters: OutputFlags['reporter'], cases: readonly Case[]): void {
@@ -51,10 +54,6 @@ export function reportCases(reporters: OutputFlags['reporter'], cases: readonly 
 /** The real time that the seeds took. */
 export function secondsOf({ seeds, seedsPerMinute }: SimResult): number {
   return seedsPerMinute > 0 ? (60 * seeds) / seedsPerMinute : 0;
-}
-
-export function exitCodeOf(valid: Validity): number {
-  return valid === 'unknown' ? exitCodes.unknown : valid ? exitCodes.valid : exitCodes.invalid;
 }
 
 export function campaignJson(result: SimResult): string {
@@ -77,7 +76,8 @@ export function campaignSummary(given: SimResult, language: Language = 'en'): st
   const { account, failures, hash } = result;
   const details = account ? accountLines(result, account, language) : findingLines(result, language);
   const stored = failures.flatMap((failure) => storedLines(failure, result, language));
-  const lines = [...details, ...stored, `hash ${hash}`, ''];
+  const measured = result.traffic ? measuredLines(result.traffic, failures, language) : [];
+  const lines = [...details, ...stored, ...measured, `hash ${hash}`, ''];
   // Explanations quote the program, which may print terminal escapes.
   return `${headline(result, language)}\n${legible(lines.join('\n'))}`;
 }

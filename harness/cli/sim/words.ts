@@ -40,6 +40,10 @@ const english = {
     moves: (count: number): string => `${plural(count, 'move')} from the playground`,
     catches: (mistake: string): string => `This test catches a program that ${mistake}.`,
   },
+  measured: {
+    heading: (seed: number): string => `Seed ${seed}, with the load and network of a real run:`,
+    failsElsewhere: 'the failures are in other seeds, whose timing the challenge may never produce',
+  },
   stored: {
     shrunk: (seed: number): string => `Seed ${seed}, shrunk to`,
     unshrunk: (seed: number): string => `Seed ${seed}, not shrunk, has`,
@@ -129,6 +133,10 @@ const spanish: typeof english = {
     vacuous: (count) => `${count} sin nada que comprobar`,
     moves: (count) => `${pluralEs(count, 'acción', 'acciones')} del laboratorio`,
     catches: (mistake) => `Esta prueba busca un programa que ${mistake}.`,
+  },
+  measured: {
+    heading: (seed) => `Semilla ${seed}, con la carga y la red de una ejecución real:`,
+    failsElsewhere: 'los fallos son de otras semillas, con tiempos que el reto quizá nunca produzca',
   },
   stored: {
     shrunk: (seed) => `Semilla ${seed}, reducida a`,

@@ -18,14 +18,19 @@ export interface MaelstromSettings {
   readonly isWorkloadChosen: boolean;
 }
 
+type GivenSettings = RunSettings & { readonly hasDefaultTimeLimit?: true };
+
 /** Lower than for other targets, since one operation may cause a hundred messages between nodes. */
 const defaultRate = 100;
 
 /** Throws UsageError. */
 export function resolveSettings(
   defaults: RunSettings,
-  { challenge: name, topology = 'grid', failIf = [], latencyDist, ...given }: RunSettings,
+  { challenge: name, topology = 'grid', failIf = [], latencyDist, ...flags }: GivenSettings,
 ): MaelstromSettings {
+  const { timeLimit: _, ...untimed } = flags;
+  // A campaign's default length is for its short seeds, and does not override a challenge.
+  const given = flags.hasDefaultTimeLimit ? untimed : flags;
   const challenge = name === undefined ? undefined : choose('challenge', challenges, name);
   const { faults, ...base } = { ...defaults, ...(challenge && settingsOf(challenge)) };
   const { latency: givenLatency, ...chosen } = {

@@ -119,6 +119,10 @@ class StdioTransport implements GuestTransport {
     });
   }
 
+  probes(): Readonly<Record<string, number>> {
+    return { 'messages-passed': this.switchboard.report().between };
+  }
+
   problems(): readonly Phrase[] {
     return problemsIn(this.switchboard.report());
   }
