@@ -24,6 +24,8 @@ export interface Recorded {
   readonly probes?: Readonly<Record<string, number>>;
   /** Counts of what the links did to messages. Absent in virtual time. */
   readonly linkCounts?: Readonly<Record<string, number>>;
+  /** The share of the machine's processor time that was in use, by anything. Absent in virtual time. */
+  readonly busyShare?: number;
   /** Absent in the runs of earlier releases, whose faults are taken to have done what their history says. */
   readonly observed?: Observed | undefined;
   /** The faults that Ordeal chose, because nobody named any. One that cannot apply leaves no gap. */

@@ -11,6 +11,7 @@ import { claimsToSurviveAll } from '../faults/survival.ts';
 import { overtimeMaxMs } from '../run/overtime.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { functionOnProcesses } from '../runtime/functions/onProcesses.ts';
+import { watchProcessors } from '../runtime/process/machineWatch.ts';
 import { runPaths, type RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
 import { DisturbanceWatch } from '../runtime/process/disturbanceWatch.ts';
@@ -106,6 +107,7 @@ async function executeWatched(
     const run = runnerOf(withEpilogue(plan, isGraded), onRealProcesses);
     const preflight = plan.testFunction ? undefined : target.preflight?.(run, plan, folder.paths);
     const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
+    const busyShare = watchProcessors();
     const driven = await driveRun({
       run: preflight?.run ?? run,
       cluster,
@@ -133,7 +135,7 @@ async function executeWatched(
     const ofNodes = invariantCheck?.findings(startedNs);
     const ofLinks = await linkWatch?.stop();
     const ended = { run, system, history, interrupted, durationMs, ofNodes, ofLinks, output };
-    const recorded = await recordedOf(plan, ended);
+    const recorded = await recordedOf(plan, { ...ended, busyShare: busyShare() });
     writes.attempt(() => writer.close());
     writes.attempt(() => folder.writeStates(recorded.sampled?.states ?? []));
     const writeError = writes.error;

@@ -27,6 +27,7 @@ interface EndedRun {
   /** What the nodes' own record of their state shows. */
   readonly ofNodes?: InvariantFindings | undefined;
   readonly output?: NodeOutput;
+  readonly busyShare?: number | undefined;
   readonly ofLinks?: BypassObservations | undefined;
 }
 
@@ -36,7 +37,7 @@ export interface RecordedOnProcesses extends Recorded {
 
 export async function recordedOf(
   plan: Plan,
-  { run, system, history, interrupted, durationMs, ofNodes, output, ofLinks }: EndedRun,
+  { run, system, history, interrupted, durationMs, ofNodes, output, ofLinks, busyShare }: EndedRun,
 ): Promise<RecordedOnProcesses> {
   const { target, config, workload, profile, defaultFaults } = plan;
   const view = run.view(durationMs * nsPerMs);
@@ -55,6 +56,7 @@ export async function recordedOf(
     sampled,
     probes: view.probes,
     linkCounts,
+    ...(busyShare !== undefined && { busyShare }),
     observed: {
       ...run.observed,
       applied: applied.counts,

@@ -85,7 +85,7 @@ function systemFlags({ model, system, submission, maelstrom }: RunConfig): OpenF
 
 function flagsOfPass({ settings, config }: FinishedRun): OpenFlags {
   const { set, faults, tornWrites } = settings;
-  // `sim` has no `--bin`, which differs from `--maelstrom` in having no faults by default.
+  // The command has `--maelstrom` in place of `--bin`, which has no faults by default.
   const isFaultless = config.maelstrom?.isBin === true && config.faults.length === 0;
   return { set, faults: isFaultless ? 'none' : faults, tornWrites };
 }

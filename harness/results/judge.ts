@@ -22,6 +22,7 @@ import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts'
 import { areNegligible, unexplainedFailure, withDisturbances } from './disturbed.ts';
 import { injectedFaults } from './evidence/faults.ts';
 import { withFailure, withoutRestartWarnings } from './internalFailure.ts';
+import { withLoadWarning } from './traffic.ts';
 import { untestedSyncs } from './untestedSyncs.ts';
 
 /** The parts of a plan that say what a run has to show. */
@@ -100,7 +101,8 @@ function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recor
         })
       : withFailure(checked, failure);
   if (linkCounts === undefined && plan.isMeasured !== true) return results;
-  return plan.target?.extendResults?.(results, { config: plan.config, interrupted }) ?? results;
+  const extended = plan.target?.extendResults?.(results, { config: plan.config, interrupted }) ?? results;
+  return withLoadWarning(extended, recorded.busyShare);
 }
 
 function checkHistory(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {

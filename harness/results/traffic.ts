@@ -4,7 +4,7 @@
  */
 import { closest } from '../base/closest.ts';
 import { UsageError } from '../contract/exit.ts';
-import { message, phrase, type Phrase } from '../contract/messages/index.ts';
+import { message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Results, Traffic } from '../contract/results.ts';
 
 export function trafficOf({ valid, probes, operations, checkers }: Results): Traffic {
@@ -95,4 +95,15 @@ export function missedThresholds(traffic: Traffic, thresholds: readonly Threshol
     if (value === null) return [message('threshold-unmeasured', { name, wanted })];
     return isMissed(value) ? [message('threshold-missed', { name, value: format(value), wanted })] : [];
   });
+}
+
+/** Above this share of processor time, nodes wait for a processor, and so respond late and retry. */
+const busyShareMax = 0.85;
+
+/** A threshold that was missed on a busy machine may have measured the machine. */
+export function withLoadWarning(results: Results, busyShare: number | undefined): Results {
+  if (results.traffic?.missed === undefined || busyShare === undefined || busyShare <= busyShareMax)
+    return results;
+  const warning = message('threshold-on-busy-machine', { percent: Math.round(100 * busyShare) });
+  return withCoded({ ...results, warnings: [...results.warnings, warning] });
 }

@@ -47,10 +47,10 @@ Models, options and bugs: npm run list`]: `Códigos de salida: 0 válido, 1 viol
 programa, 99 --fail-if, 130 interrumpido, 254 error de uso, 255 error de Ordeal.
 Modelos, opciones y errores: npm run list`,
   [`Exit codes: 0 no violation, 1 violation, 2 unknown, 3 the program does not start,
-130 interrupted, 254 usage error, 255 internal error.
+99 --fail-if, 130 interrupted, 254 usage error, 255 internal error.
 Models, options and bugs: npm run list
 Manual: harness/docs/simulation.md`]: `Códigos de salida: 0 sin violaciones, 1 violación, 2 desconocido, 3 el programa
-no arranca, 130 interrumpido, 254 error de uso, 255 error de Ordeal.
+no arranca, 99 --fail-if, 130 interrumpido, 254 error de uso, 255 error de Ordeal.
 Modelos, opciones y errores: npm run list
 Manual: harness/docs/simulation.md`,
   'Record one line per event, or one row per operation (see {}):':

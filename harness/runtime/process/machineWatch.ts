@@ -1,5 +1,6 @@
-/** Detects an overloaded machine during a measurement, from event loop delay and CPU steal time. */
+/** Detects an overloaded machine during a measurement, from event loop delay and CPU time. */
 import { readFileSync } from 'node:fs';
+import { cpus } from 'node:os';
 import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';
 
 /** Machine load over the course of a measurement. */
@@ -53,6 +54,25 @@ export class MachineWatch {
       stealShare: ticks > 0 ? (after.stolen - this.before.stolen) / ticks : 0,
     };
   }
+}
+
+/** Returns a function that tells which share of all processors' time has been in use since, or undefined if the system does not say. */
+export function watchProcessors(): () => number | undefined {
+  const before = processorTimes();
+  return () => {
+    const { idleMs, allMs } = processorTimes();
+    return allMs > before.allMs ? 1 - (idleMs - before.idleMs) / (allMs - before.allMs) : undefined;
+  };
+}
+
+function processorTimes(): { readonly idleMs: number; readonly allMs: number } {
+  let idleMs = 0;
+  let allMs = 0;
+  for (const { times } of cpus()) {
+    idleMs += times.idle;
+    allMs += times.idle + times.user + times.nice + times.sys + times.irq;
+  }
+  return { idleMs, allMs };
 }
 
 /**

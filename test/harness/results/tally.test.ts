@@ -127,11 +127,12 @@ describe('the summary of a campaign', () => {
     assert.equal(summaryOf([correct]).firstUnknown, null);
     assert.deepEqual(english(summaryOf([correct, abandoned, stuck]).firstUnknown), {
       seed: 2,
+      profile: seedPlan({}, 2).simProfile.name,
       reason: 'a message loop',
       isAbandoned: true,
     });
     const { reason, ...rest } = english(summaryOf([neverWorked, abandoned]).firstUnknown!);
-    assert.deepEqual(rest, { seed: 1 });
+    assert.deepEqual(rest, { seed: 1, profile: seedPlan({}, 1).simProfile.name });
     assert.match(reason, /^too little to check: .*; no final read succeeded/);
   });
 

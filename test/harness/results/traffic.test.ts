@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
 import type { Results } from '../../../harness/contract/results.ts';
-import { missedThresholds, parseThreshold, trafficOf } from '../../../harness/results/traffic.ts';
+import {
+  missedThresholds,
+  parseThreshold,
+  trafficOf,
+  withLoadWarning,
+} from '../../../harness/results/traffic.ts';
 import { english } from '../../english.ts';
 
 const results = {
@@ -14,6 +19,17 @@ const results = {
     },
   },
 } as unknown as Results;
+
+describe('a missed threshold', () => {
+  it('points to sim only if the machine was busy', () => {
+    const warningsOf = (traffic: object, busyShare: number | undefined): string =>
+      withLoadWarning({ ...results, warnings: [], traffic } as unknown as Results, busyShare).warnings.join();
+    assert.match(warningsOf({ missed: ['a'] }, 0.97), /busy \(97 %.* with sim instead of jepsen/);
+    assert.equal(warningsOf({ missed: ['a'] }, 0.4), '');
+    assert.equal(warningsOf({ missed: ['a'] }, undefined), '');
+    assert.equal(warningsOf({}, 0.97), '');
+  });
+});
 
 describe('challenge metrics', () => {
   const traffic = trafficOf(results);

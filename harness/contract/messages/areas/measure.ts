@@ -80,6 +80,12 @@ export const measureMessages = {
     en: ({ name, wanted }) => `${name} was not measured; required: ${wanted}`,
     es: ({ name, wanted }) => `${name} no se midió; se exige: ${wanted}`,
   }),
+  'threshold-on-busy-machine': entry<{ percent: number }>({
+    en: ({ percent }) =>
+      `the machine was busy (${percent} % of its processor time), which may be why a threshold was missed. Run the same command with sim instead of jepsen: its figures do not depend on the machine`,
+    es: ({ percent }) =>
+      `la máquina estuvo ocupada (${percent} % de su tiempo de procesador), lo que puede explicar el umbral incumplido. Ejecuta el mismo comando con sim en vez de jepsen: sus cifras no dependen de la máquina`,
+  }),
   'threshold-missed': entry<Texts<'name' | 'value' | 'wanted'>>({
     en: ({ name, value, wanted }) => `${name} is ${value}; required: ${wanted}`,
     es: ({ name, value, wanted }) => `${name} es ${value}; se exige: ${wanted}`,
