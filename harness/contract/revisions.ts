@@ -85,6 +85,12 @@ const since = {
   absences: 3,
   /** A node behind a proxy is not blamed for a crash just after a direct read has timed out (run/replicaSurvey.ts). */
   'survey-aftermath': 3,
+  /** A Maelstrom program's error 20 is an empty result only in `lin-kv`. */
+  'failed-lookups': 3,
+  /** Maelstrom's services also respond to a request without `msg_id`. */
+  'unnumbered-requests': 3,
+  /** A challenge leaves the nodes alone before its final reads (run/recovery.ts). */
+  'quiet-recovery': 3,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -5,7 +5,8 @@
  * 2. A failure inside the cluster is a violation. It is named first, since it is nearer to the mistake than its effects.
  *    Only a stall yields to a violation in the history.
  * 3. A violation in the history stands, even if the run was cut short, unless it rests on final reads that never finished.
- * 4. A pass needs every deciding checker to hold, and no gap in the evidence (evidence/).
+ * 4. In a challenge, so does a breach of Maelstrom's own rules (maelstrom/).
+ * 5. A pass needs every deciding checker to hold, and no gap in the evidence (evidence/).
  *
  * In a disturbed run, each of these counts only if the disturbance cannot explain it (disturbed.ts).
  */
@@ -22,6 +23,7 @@ import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts'
 import { areNegligible, unexplainedFailure, withDisturbances } from './disturbed.ts';
 import { injectedFaults } from './evidence/faults.ts';
 import { withFailure, withoutRestartWarnings } from './internalFailure.ts';
+import { withMaelstromRules } from './maelstrom/rules.ts';
 import { withLoadWarning } from './traffic.ts';
 import { untestedSyncs } from './untestedSyncs.ts';
 
@@ -90,7 +92,7 @@ function withoutDoubtOfPass(results: Results): Results {
 function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recorded): Results {
   const { failure, linkCounts, interrupted = false } = recorded;
   const checked = withoutRestartWarnings(withSamples(ofHistory, recorded), recorded);
-  const results =
+  const observed =
     failure?.kind === stallKind && checked.valid === false
       ? withCoded({
           ...checked,
@@ -100,6 +102,7 @@ function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recor
           ],
         })
       : withFailure(checked, failure);
+  const results = withMaelstromRules(observed, plan.config, recorded);
   if (linkCounts === undefined && plan.isMeasured !== true) return results;
   const extended = plan.target?.extendResults?.(results, { config: plan.config, interrupted }) ?? results;
   return withLoadWarning(extended, recorded.busyShare);

@@ -13,6 +13,7 @@ import { missedReads } from './missedReads.ts';
 import { catchUp, catchUpMs } from './progress/catchUp.ts';
 import { finalDemand } from './progress/finalDemand.ts';
 import type { ProgressCheck } from './progress/progressCheck.ts';
+import { quietMsOf } from './recoveryPolicy.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
 import { cutsEachNode, replicaReads } from './replicaReads.ts';
 import { surveyMs } from './replicaSurvey.ts';
@@ -32,7 +33,7 @@ const followUps: readonly FollowUp[] = [
   edgeCases,
 ];
 
-/** The longest that all of them can take. */
+/** The longest that all of them can take, with any wait before the final reads. */
 export function followUpsMs(options: RunnerOptions, timings: RunTimings, progress: ProgressCheck): number {
   const { model, config, stalls } = options;
   const { finalReadsTimeoutMs } = timings;
@@ -47,6 +48,7 @@ export function followUpsMs(options: RunnerOptions, timings: RunTimings, progres
   // Missed reads, late writes and the view's probe each get the time of the final reads.
   return (
     3 * finalReadsTimeoutMs +
+    quietMsOf(options) +
     edgeCasesMs +
     (replicasMs ?? 0) +
     withoutMs +

@@ -36,6 +36,8 @@ export interface RecoveryOptions {
   readonly attemptTimeoutMs?: number;
   /** How many times longer than usual an election takes. */
   readonly stretch?: number;
+  /** How long the clients must have been idle before the system counts as recovered. */
+  readonly quietMs?: number;
 }
 
 const probeTimeoutMs = 500;
@@ -64,14 +66,20 @@ export class Recovery {
   /** The nodes whose last response said that they do not lead. */
   private readonly refusing = new Set<NodeId>();
   private hasServed = false;
+  private idleSinceNs: number | undefined;
+  private idleMs = 0;
 
   constructor(options: RecoveryOptions) {
     this.options = options;
   }
 
-  /** Whether there are no more nodes to wait for. */
+  get quietMs(): number {
+    return this.options.quietMs ?? 0;
+  }
+
+  /** Whether there is nothing more to wait for. */
   get recovered(): boolean {
-    return this.awaited.length === 0;
+    return this.awaited.length === 0 && this.idleMs >= this.quietMs;
   }
 
   /**
@@ -95,7 +103,9 @@ export class Recovery {
   }
 
   /** Probes the nodes that have not recovered, and returns the time of the next round. */
-  poll(nowNs: number): number {
+  poll(nowNs: number, areClientsIdle = true): number {
+    if (areClientsIdle) this.idleSinceNs ??= nowNs;
+    this.idleMs = (nowNs - (this.idleSinceNs ?? nowNs)) / 1e6;
     const { probe, profile, requests, stretch = 1 } = this.options;
     const nextNs = nowNs + stretch * pauseMs * 1e6;
     if (profile.ready !== undefined) {

@@ -9,13 +9,20 @@ import type { RunnerOptions } from './runnerOptions.ts';
 
 export function recoveryPolicyOf(
   options: RunnerOptions,
-): Pick<RecoveryOptions, 'trustsRefusals' | 'profile' | 'probe' | 'stretch'> {
+): Pick<RecoveryOptions, 'trustsRefusals' | 'profile' | 'probe' | 'stretch' | 'quietMs'> {
   const { config, workload, profile = keyValueProfile, state, revision } = options;
   const showsFollowing = state?.raft !== undefined || testsReferenceModel(config);
+  const quietMs = quietMsOf(options);
   return {
+    quietMs,
     trustsRefusals: !showsFollowing && applies('prompt-recovery', revision),
     profile,
-    probe: probeOf(workload, serviceOf(profile)),
+    // A probe is a read, which could refresh what a node has cached.
+    probe: quietMs > 0 ? null : probeOf(workload, serviceOf(profile)),
     stretch: stretchOf(paceOf(config)),
   };
+}
+
+export function quietMsOf({ quietMs = 0, revision }: RunnerOptions): number {
+  return applies('quiet-recovery', revision) ? quietMs : 0;
 }

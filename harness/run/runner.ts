@@ -354,7 +354,8 @@ export class Runner implements Run {
       case 'phase':
         return this.onPhaseEnd();
       case 'recovery':
-        if (this.phase === 'recovery') timers.set('recovery', this.recovery.poll(nowNs));
+        if (this.phase === 'recovery')
+          timers.set('recovery', this.recovery.poll(nowNs, this.clients.busy === 0));
         return;
       case 'state':
         return timers.set('state', this.statePolls?.poll(nowNs) ?? null);
@@ -432,7 +433,7 @@ export class Runner implements Run {
     this.phase = 'recovery';
     this.routeCheck.settle();
     port.timers.set('recovery', port.nowNs);
-    port.timers.set('phase', port.inMs(this.timings.recoveryTimeoutMs));
+    port.timers.set('phase', port.inMs(this.timings.recoveryTimeoutMs + this.recovery.quietMs));
   }
 
   /**

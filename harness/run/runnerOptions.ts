@@ -39,6 +39,8 @@ export interface RunnerOptions {
   readonly timings?: Partial<RunTimings>;
   /** How long the workload may go on past the time limit while some kind of operation has yet to succeed. */
   readonly overtimeMs?: number;
+  /** How long the nodes get no request before the final reads. They are then not probed for their recovery. */
+  readonly quietMs?: number;
   /** Where the nodes serve their state. It is sampled only if `sampling` is set too. */
   readonly state?: StateSource | undefined;
   /** Whether the run polls for samples, or the runtime reports them. */

@@ -25,6 +25,7 @@ import { brokenInvariantOf, describeInvariant, situationOfWitness } from './circ
 import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { exchangeRows } from './exchanges.ts';
 import { failureHeadline } from './failure.ts';
 import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
@@ -163,6 +164,10 @@ function explainViolation(
         run.mistake && phraseIn(run.mistake, language),
       ),
     });
+  if (run.config?.maelstrom !== undefined) {
+    const operations = observationsOf(diagnosis.witness).map(({ operation }) => operation);
+    rows.push(...exchangeRows(operations, finderOf(run), language));
+  }
   if (advice) rows.push({ label: labels.cause, text: advice.cause });
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {

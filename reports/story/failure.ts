@@ -1,5 +1,6 @@
 /** Names a failure inside the cluster, for the terminal and the page. */
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { isMaelstromRule } from '../../harness/contract/maelstromRules.ts';
 import { stallKind, type InternalFailure } from '../../harness/contract/results.ts';
 import { invariantName } from './invariantNames.ts';
 
@@ -8,6 +9,7 @@ const english = {
   crashed: 'crashed',
   cannotRestart: 'cannot restart',
   invariant: 'Invariant violated',
+  maelstrom: 'Breaks a rule of Maelstrom',
 };
 
 const texts: ByLanguage<typeof english> = {
@@ -17,6 +19,7 @@ const texts: ByLanguage<typeof english> = {
     crashed: 'terminó con un error',
     cannotRestart: 'no puede reiniciarse',
     invariant: 'Invariante violado',
+    maelstrom: 'Incumple una regla de Maelstrom',
   },
 };
 
@@ -26,6 +29,7 @@ export function failureHeadline(
 ): string {
   const words = texts[language];
   if (kind === stallKind) return words.stalled;
+  if (isMaelstromRule(kind)) return words.maelstrom;
   if (kind === 'crash') return `${node} ${failedOnFiles ? words.cannotRestart : words.crashed}`;
   return `${words.invariant}: ${invariantName(kind, language)}`;
 }

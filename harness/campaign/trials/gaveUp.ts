@@ -7,9 +7,12 @@ interface Group {
   first: { readonly seed: number; readonly what: Message };
 }
 
-const responseCodes = new Set(['discarded-responses', 'unknown-replies', 'errors-of-kind', 'errors-on-key']);
+const responseCodes = new Set([
+  ...['discarded-responses', 'unknown-replies', 'errors-of-kind', 'errors-on-key'],
+  ...['maelstrom.rejects', 'maelstrom.failed-echo', 'maelstrom.unshown-commits'],
+]);
 
-/** Whether a run's warning is about responses that could not be read, or errors that no fault explains. */
+/** Whether a run's warning is about responses that are malformed or suspicious, or errors that no fault explains. */
 export function isAboutResponses(warning: Phrase): warning is Message {
   return typeof warning !== 'string' && responseCodes.has(warning.code);
 }

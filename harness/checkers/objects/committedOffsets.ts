@@ -96,7 +96,7 @@ function reportDecreases(
   budget: Budget,
   findings: Findings,
 ): void {
-  const { start, end } = history.operations;
+  const { start, end, output } = history.operations;
   const ended = responses.toSorted((one, other) => (end[one.row] ?? 0) - (end[other.row] ?? 0));
   /** Per node: the latest-invoked query among those that have completed. */
   const last = new Map<number, OffsetOp>();
@@ -121,10 +121,11 @@ function reportDecreases(
         (end[other.row] ?? 0) > (start[since] ?? 0),
     );
     if (isExplained) continue;
+    const returned = history.events.values.get(output[row]!) === null ? 'no offset for that log' : offset;
     findings.add(
       'nonmonotonic-commit',
       [before.row, row],
-      (one, other) => `${other} returned ${offset}, but the earlier ${one} had returned ${before.offset}`,
+      (one, other) => `${other} returned ${returned}, but the earlier ${one} had returned ${before.offset}`,
     );
   }
 }

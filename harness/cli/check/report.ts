@@ -4,6 +4,7 @@ import type { Guarantee } from '../../contract/guarantee.ts';
 import { failoverLines } from '../../../reports/data/failover.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { languages } from '../../../reports/story/languages.ts';
+import { isMaelstromRule } from '../../contract/maelstromRules.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { stats } from '../../results/evidence/successes.ts';
@@ -130,7 +131,10 @@ function reasonsOf(
     else lines.push(...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, context));
   }
   lines.splice(verdicts.filter(({ verdict }) => verdict.valid === false).length, 0, ...explanation);
-  if (row.internalFailure !== undefined) lines.unshift(`  ${words.failedInside} (${row.reasons[0]})`);
+  if (row.internalFailure !== undefined) {
+    const how = isMaelstromRule(row.internalFailure.kind) ? words.brokeRule : words.failedInside;
+    lines.unshift(`  ${how} (${row.reasons[0]})`);
+  }
   if (outcome.valid === false || isStrongestRequested)
     lines.push(...describeLevels(levels, isStrongestRequested, language));
   const staleness = checkers.get('staleness');

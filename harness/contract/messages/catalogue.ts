@@ -29,6 +29,7 @@ import { jsonMessages } from './areas/json.ts';
 import { lockStateMessages } from './areas/lockState.ts';
 import { memberMessages } from './areas/members.ts';
 import { machineMessages } from './areas/machine.ts';
+import { maelstromMessages } from './areas/maelstrom.ts';
 import { manifestMessages } from './areas/manifest.ts';
 import { measureMessages } from './areas/measure.ts';
 import { mistakeMessages } from './areas/mistake.ts';
@@ -85,6 +86,7 @@ const entries = {
   ...jsonMessages,
   ...lockStateMessages,
   ...machineMessages,
+  ...maelstromMessages,
   ...manifestMessages,
   ...measureMessages,
   ...mistakeMessages,

@@ -5,11 +5,15 @@
 import type { NodeId } from '../../base/ids.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { message } from '../../contract/messages/forSupervisor.ts';
+import type { Message as Sentence } from '../../contract/messages/message.ts';
 import { exactText, mayBeRounded, parseExactly } from '../../text/exactJson.ts';
 
 export interface Message {
+  readonly src: Json | undefined;
   readonly dest: string;
   readonly body: JsonObject;
+  /** It has more than Maelstrom allows, which is an integer `id` beside the fields above. */
+  readonly hasExtras: boolean;
 }
 
 export interface ClientRequest {
@@ -23,17 +27,18 @@ export interface ClientRequest {
 export type ClientResponse = JsonObject | 'refused' | null;
 
 /** Parses a line, or returns an error message. Large numbers may be rounded; see `exactBody`. */
-export function messageIn(line: string): Message | string {
+export function messageIn(line: string): Message | Sentence {
   let value: Json;
   try {
     value = JSON.parse(line) as Json;
   } catch {
-    return message('stdout-not-json').text;
+    return message('stdout-not-json');
   }
-  if (!isObject(value)) return message('message-not-object').text;
-  const { dest, body } = value;
-  if (typeof dest !== 'string') return message('message-without-dest').text;
-  return isObject(body) ? { dest, body } : message('message-without-body').text;
+  if (!isObject(value)) return message('message-not-object');
+  const { src, dest, body, id = 0, ...others } = value;
+  if (typeof dest !== 'string') return message('message-without-dest');
+  if (!isObject(body)) return message('message-without-body');
+  return { src, dest, body, hasExtras: !Number.isInteger(id) || Object.keys(others).length > 0 };
 }
 
 /** The body with large numbers parsed exactly. */

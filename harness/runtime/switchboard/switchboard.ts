@@ -7,9 +7,11 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
-import type { JsonObject } from '../../base/json.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
 import type { Legs, NetworkLatency } from '../../contract/latency.ts';
 import { message } from '../../contract/messages/forSupervisor.ts';
+import type { Message as Sentence } from '../../contract/messages/message.ts';
+import { applies } from '../../contract/revisions.ts';
 import type { LinkRule } from '../../contract/runtime.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import type { LinkTraffic } from '../process/links/link.ts';
@@ -19,6 +21,7 @@ import { SimNetwork, type NetworkConditions } from '../../simulator/network.ts';
 import { quietPersonality } from '../../simulator/personality.ts';
 import type { Journal, Envelope } from './journal.ts';
 import { exactBody, lineFor, messageIn, type ClientResponse, type ClientRequest } from './message.ts';
+import { exampleLength, Problems, type ProtocolErrors } from './problems.ts';
 import { services } from './services/index.ts';
 import type { Service } from './services/service.ts';
 
@@ -32,6 +35,8 @@ export interface SwitchboardParts {
   readonly latency: NetworkLatency | null;
   /** Set in the simulator: the network chosen by the seed. Timeouts then use virtual time. */
   readonly simulated?: NetworkConditions;
+  /** See contract/revisions.ts. Default: the newest. */
+  readonly revision?: number | undefined;
 }
 
 export interface SwitchboardReport {
@@ -39,8 +44,7 @@ export interface SwitchboardReport {
   readonly traffic: readonly LinkTraffic[];
   /** The number of messages among nodes and services. */
   readonly between: number;
-  /** Protocol errors, each with its count and first example. */
-  readonly problems: Readonly<Record<string, { readonly count: number; readonly first: string }>>;
+  readonly problems: ProtocolErrors;
   /** The supervisor's CPU time. */
   readonly cpuMs: number;
 }
@@ -51,7 +55,7 @@ interface NodePipe {
   held: string[] | null;
 }
 
-const exampleLength = 300;
+const clientName = /^c\d+$/;
 /** A storm is at least `stormMin` messages, and at least `stormRatio` × nodes² per client request. */
 const stormRatio = 10;
 const stormMin = 50_000;
@@ -74,7 +78,7 @@ export class Switchboard {
   private firstInternalLine: string | undefined;
   private journal: Pick<Journal, 'nowNs' | 'note'> | undefined;
   private readonly faultCounts = { held: 0, dropped: 0, duplicated: 0, delayed: 0, reset: 0 };
-  private readonly problems = new Map<string, { count: number; first: string }>();
+  private readonly problems = new Problems();
 
   constructor(parts: SwitchboardParts) {
     this.parts = parts;
@@ -135,8 +139,11 @@ export class Switchboard {
   /** Routes a line that a node has printed. */
   receive(node: NodeId, line: string): void {
     const parsed = messageIn(line);
-    if (typeof parsed === 'string') return this.reportProblem(parsed, `${node} printed ${line}`);
-    const { dest } = parsed;
+    const reject = (what: Sentence): void => this.reportProblem(what, `${node} printed ${line}`, node);
+    if ('code' in parsed) return reject(parsed);
+    const { src, dest, hasExtras } = parsed;
+    if (!this.isAddress(src)) reject(message('message-without-src'));
+    if (hasExtras) reject(message('message-with-extras'));
     const envelope = this.envelope(node, dest, line);
     if (this.pipes.has(dest)) {
       this.between += 1;
@@ -147,8 +154,8 @@ export class Switchboard {
     }
     const service = this.services.get(dest);
     if (service !== undefined) return this.serve(service, envelope, node, exactBody(line, parsed));
-    if (/^c\d+$/.test(dest)) return this.completeRequest(envelope, exactBody(line, parsed));
-    this.reportProblem(message('unknown-dest').text, `${node} printed ${line}`);
+    if (clientName.test(dest)) return this.completeRequest(envelope, exactBody(line, parsed));
+    reject(message('unknown-dest'));
   }
 
   setRule(from: NodeId, to: NodeId, rule: LinkRule): void {
@@ -158,14 +165,19 @@ export class Switchboard {
   report(): SwitchboardReport {
     const [from, to = from] = [...this.pipes.keys()] as NodeId[];
     const traffic = from && to ? [{ from, to, ...this.faultCounts, passed: this.between }] : [];
-    this.detectStorm();
     const { user, system } = process.cpuUsage();
     return {
       traffic,
       between: this.between,
-      problems: Object.fromEntries(this.problems),
+      problems: { ...this.problems.all, ...this.storm() },
       cpuMs: (user + system) / 1000,
     };
+  }
+
+  /** A node may forward a message with its original `src`. */
+  private isAddress(name: Json | undefined): boolean {
+    if (typeof name !== 'string') return false;
+    return this.pipes.has(name) || this.services.has(name) || clientName.test(name);
   }
 
   /** Returns a function that cancels the timeout. */
@@ -191,8 +203,8 @@ export class Switchboard {
     this.travel(() => {
       this.journal?.note('arrived', request);
       const response = service.respond(node, body);
-      const { msg_id: id } = body;
-      if (id === undefined || id === null) return;
+      const { msg_id: id = null } = body;
+      if (id === null && !applies('unnumbered-requests', this.parts.revision)) return;
       this.between += 1;
       const line = lineFor(++this.lastId, name, node, { ...response, in_reply_to: id });
       const reply = this.envelope(name, node, line);
@@ -215,12 +227,12 @@ export class Switchboard {
     this.journal?.note('arrived', envelope);
     const { in_reply_to: id = null } = body;
     const example = `${envelope.from} printed ${envelope.line}`;
-    if (id === null) return this.reportProblem(message('no-in-reply-to').text, example);
+    if (id === null) return this.reportProblem(message('no-in-reply-to'), example);
     // Some programs send the id as a string.
     const request = this.requests.get(envelope.to);
     if (Number(id) === request?.id) return request.end?.(body);
     const isLate = request !== undefined && Number(id) < request.id;
-    if (!isLate) this.reportProblem(message('stray-reply').text, example);
+    if (!isLate) this.reportProblem(message('stray-reply'), example);
   }
 
   /** Returns whether the message was written or queued. */
@@ -230,25 +242,21 @@ export class Switchboard {
     if (pipe === undefined) return false;
     const isAccepted = pipe.held === null ? pipe.write(line) : pipe.held.length < unreadMax;
     this.journal?.note(isAccepted === true ? 'arrived' : 'dropped', envelope);
-    if (isAccepted === false) this.reportProblem(message('stdin-unread').text, `to ${to}: ${line}`);
+    if (isAccepted === false) this.reportProblem(message('stdin-unread'), `to ${to}: ${line}`);
     if (isAccepted === true) pipe.held?.push(line);
     return isAccepted === true;
   }
 
-  private detectStorm(): void {
+  private storm(): ProtocolErrors {
     const threshold = stormRatio * this.pipes.size ** 2 * this.requestCount;
-    if (this.between < stormMin || this.between < threshold) return;
-    const what = message('message-storm').text;
-    this.problems.set(what, {
-      count: this.between,
-      first: (this.firstInternalLine ?? '').slice(0, exampleLength),
-    });
+    if (this.between < stormMin || this.between < threshold) return {};
+    const what = message('message-storm');
+    const first = (this.firstInternalLine ?? '').slice(0, exampleLength);
+    return { [what.text]: { what, count: this.between, first } };
   }
 
-  private reportProblem(what: string, example: string): void {
-    const known = this.problems.get(what);
-    if (known === undefined) this.problems.set(what, { count: 1, first: example.slice(0, exampleLength) });
-    else known.count += 1;
+  private reportProblem(what: Sentence, example: string, rejectedFrom?: NodeId): void {
+    this.problems.add(what, () => example.slice(0, exampleLength), rejectedFrom);
   }
 }
 

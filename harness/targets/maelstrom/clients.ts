@@ -5,12 +5,15 @@
 import { errorKinds } from '../../contract/errors.ts';
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type JsonObject } from '../../base/json.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { exactText } from '../../text/exactJson.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { ClientResponse, ClientRequest } from '../../runtime/switchboard/message.ts';
+import { exampleLength, Problems } from '../../runtime/switchboard/problems.ts';
 import type { Dialect, MessageTemplate } from './dialects.ts';
 import { LogConsumers } from './logConsumers.ts';
+import { flawsOf, type ResponseSchema } from './schemas.ts';
 
 export interface Call {
   readonly request: ClientRequest;
@@ -30,6 +33,8 @@ interface Pool {
 }
 
 export class MaelstromClients {
+  /** The responses that Maelstrom would reject. */
+  readonly problems = new Problems();
   private readonly dialect: Dialect;
   private readonly clientsPerNode: number;
   private readonly pools = new Map<NodeId, Pool>();
@@ -52,19 +57,30 @@ export class MaelstromClients {
     const template = Object.values(this.dialect.templates).find((one) => one.type === type);
     if (template === undefined) throw new Error(`${this.dialect.name} has no ${type}`);
     const action = fieldsOf(body);
-    const message = { type, ...template.request?.(action) };
+    const fields = { type, ...template.request?.(action) };
     const pool = template.isFromNewClient === true ? undefined : this.poolOf(node);
     const client = pool === undefined ? this.newClient() : this.acquire(pool);
+    const request = requestOf(client, node, this.consumers.withOtherLogs(node, fields));
     return {
-      request: requestOf(client, node, this.consumers.withOtherLogs(node, message)),
+      request,
       finish: (response) => {
         pool?.idle.push(client);
         if (response === null) return { kind: 'timeout' };
         if (response === 'refused') return { kind: 'refused' };
-        this.consumers.learn(node, message, response);
-        return response['type'] === 'error' ? errorOutcome(response) : resultIn(response, template, action);
+        this.inspect(request, response, template);
+        this.consumers.learn(node, fields, response);
+        if (response['type'] === 'error') return errorOutcome(response, this.dialect);
+        return resultIn(response, template, action);
       },
     };
+  }
+
+  /** Notes how a response differs from its schema. */
+  inspect({ dest: node, body }: ClientRequest, response: JsonObject, schema: ResponseSchema): void {
+    const quoted = (sent: JsonObject): string => exactText(sent).slice(0, exampleLength);
+    const example = (): Phrase =>
+      message('maelstrom.exchange', { node, request: quoted(body), response: quoted(response) });
+    for (const flaw of flawsOf(response, schema)) this.problems.add(flaw, example, node);
   }
 
   private poolOf(node: NodeId): Pool {
@@ -111,12 +127,13 @@ function resultIn(
 }
 
 /** Ordeal uses the same error codes as Maelstrom. An unrecognized code means that the outcome is unknown. */
-function errorOutcome({ code = null, text = null }: JsonObject): WireOutcome {
+function errorOutcome({ code = null, text = null }: JsonObject, { hasMissingKeys }: Dialect): WireOutcome {
   const known = errorKinds.find((kind) => kind.code === code);
   const detail = text === null ? '' : `: ${typeof text === 'string' ? text : exactText(text)}`;
   if (known === undefined) return indefiniteOutcome(`error with code ${exactText(code)}${detail}`);
-  // node-not-found refers to a peer, so it must not look like a missing key.
-  const status = known.name === 'node-not-found' ? 503 : known.status;
+  // A lookup takes a 404 for an empty result.
+  const isMissingKey = known.name === 'key-does-not-exist' && hasMissingKeys === true;
+  const status = known.status === 404 && !isMissingKey ? 503 : known.status;
   return { kind: 'answer', status, body: { error: known.name + detail, code } };
 }
 

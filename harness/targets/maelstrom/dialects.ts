@@ -8,14 +8,12 @@ import type { ActionKind } from '../../contract/action.ts';
 import { applies } from '../../contract/revisions.ts';
 import { plainText } from '../../text/exactJson.ts';
 import { canonicalText } from '../../runtime/switchboard/services/requests.ts';
+import { shapes, type ResponseSchema, type Shape } from './schemas.ts';
 
-/** The message format for one action. The response type is the request type plus `_ok`. */
-export interface MessageTemplate {
-  readonly type: string;
+/** The message format for one action. */
+export interface MessageTemplate extends ResponseSchema {
   /** Builds the request's fields from the action. */
   readonly request?: (action: JsonObject) => JsonObject;
-  /** The response field that holds the result, if there is one. */
-  readonly result?: string;
   /** Converts the result to Ordeal's format; returns undefined if it is malformed. */
   readonly parse?: (result: Json | undefined, action: JsonObject) => Json | undefined;
   /** Each such request is sent by a fresh client. */
@@ -32,6 +30,10 @@ export interface Dialect {
   readonly hasShortTimeouts?: true;
   /** The workload has a single, unnamed object. */
   readonly hasNoKeys?: true;
+  /** Error 20 says that a key has no value. Otherwise it is a failure like any other. */
+  readonly hasMissingKeys?: true;
+  /** Maelstrom judges the first reads after a wait, and so does a challenge. */
+  readonly hasQuietEnd?: true;
   /** There are no decrements. */
   readonly onlyGrows?: true;
   /** Nodes receive a `topology` message. */
@@ -84,7 +86,7 @@ function elementsIn(list: Json | undefined): Json | undefined {
 }
 
 const increment: MessageTemplate = { type: 'add', request: ({ amount = 0 }) => ({ delta: amount }) };
-const readCounter: MessageTemplate = { type: 'read', result: 'value' };
+const readCounter: MessageTemplate = { type: 'read', result: 'value', shape: shapes.integer };
 
 /** The workload's name for a key in a response, if it is the one that was requested. */
 function nameOfKey(returned: Json, requested: Json = returned): Json {
@@ -92,7 +94,7 @@ function nameOfKey(returned: Json, requested: Json = returned): Json {
 }
 
 /** `emptyValue` is a value that, like null, means that the register was never written. */
-function transaction(emptyValue?: Json): MessageTemplate {
+function transaction(shape: Shape, emptyValue?: Json): MessageTemplate {
   return {
     type: 'txn',
     request: ({ txn = [] }) => ({
@@ -103,6 +105,7 @@ function transaction(emptyValue?: Json): MessageTemplate {
       ]),
     }),
     result: 'txn',
+    shape,
     parse: (txn, { txn: requested = [] }) =>
       Array.isArray(txn)
         ? (txn as readonly (readonly [string, Json, Json?])[]).map(([f, key, value = null], at) => [
@@ -114,10 +117,12 @@ function transaction(emptyValue?: Json): MessageTemplate {
   };
 }
 
-/** The dialect in a revision of the simulator. Earlier ones gave each step of a response the requested key, whatever it had. */
-export function dialectIn(revision: number | undefined, dialect: Dialect): Dialect {
+/** The dialect in a revision of the simulator. */
+export function dialectIn(revision: number | undefined, newest: Dialect): Dialect {
+  const dialect: Dialect = applies('failed-lookups', revision) ? newest : { ...newest, hasMissingKeys: true };
   const { txn } = dialect.templates;
   if (txn === undefined || applies('matched-transactions', revision)) return dialect;
+  // Each step of a response got the requested key, whatever it had.
   const parse = (result: Json | undefined, action: JsonObject): Json | undefined => {
     const steps = txn.parse?.(result, action) as readonly (readonly Json[])[] | undefined;
     const requested = action['txn'] as readonly (readonly Json[])[];
@@ -146,10 +151,11 @@ export const dialects: readonly Dialect[] = [
     workload: 'set',
     claim: convergent,
     hasNoKeys: true,
+    hasQuietEnd: true,
     hasTopology: true,
     templates: {
       add: { type: 'broadcast', request: ({ element = null }) => ({ message: element }) },
-      elements: { type: 'read', result: 'messages', parse: elementsIn },
+      elements: { type: 'read', result: 'messages', shape: shapes.list, parse: elementsIn },
     },
   },
   {
@@ -157,9 +163,10 @@ export const dialects: readonly Dialect[] = [
     workload: 'set',
     claim: convergent,
     hasNoKeys: true,
+    hasQuietEnd: true,
     templates: {
       add: { type: 'add', request: ({ element = null }) => ({ element }) },
-      elements: { type: 'read', result: 'value', parse: elementsIn },
+      elements: { type: 'read', result: 'value', shape: shapes.list, parse: elementsIn },
     },
   },
   {
@@ -167,6 +174,7 @@ export const dialects: readonly Dialect[] = [
     workload: 'counter',
     claim: convergent,
     hasNoKeys: true,
+    hasQuietEnd: true,
     onlyGrows: true,
     templates: { increment, count: readCounter },
   },
@@ -175,6 +183,7 @@ export const dialects: readonly Dialect[] = [
     workload: 'counter',
     claim: convergent,
     hasNoKeys: true,
+    hasQuietEnd: true,
     templates: { increment, count: readCounter },
   },
   {
@@ -182,6 +191,7 @@ export const dialects: readonly Dialect[] = [
     workload: 'register',
     claim: singleCopy,
     hasShortTimeouts: true,
+    hasMissingKeys: true,
     templates: {
       read: { type: 'read', request: ({ key = null }) => ({ key: numberOf(key) }), result: 'value' },
       write: { type: 'write', request: ({ key = null, value = null }) => ({ key: numberOf(key), value }) },
@@ -201,8 +211,9 @@ export const dialects: readonly Dialect[] = [
         type: 'send',
         request: ({ key, message = null }) => ({ key: logOf(key), msg: message }),
         result: 'offset',
+        shape: shapes.integer,
       },
-      poll: { type: 'poll', request: atOffset, result: 'msgs', parse: entryFor },
+      poll: { type: 'poll', request: atOffset, result: 'msgs', shape: shapes.pages, parse: entryFor },
       commit: { type: 'commit_offsets', request: atOffset },
       committed: {
         type: 'list_committed_offsets',
@@ -211,6 +222,7 @@ export const dialects: readonly Dialect[] = [
         isFromNewClient: true,
         request: ({ key }) => ({ keys: [logOf(key)] }),
         result: 'offsets',
+        shape: shapes.offsets,
         parse: entryFor,
       },
     },
@@ -219,13 +231,13 @@ export const dialects: readonly Dialect[] = [
     name: 'txn-list-append',
     workload: 'list-append',
     claim: transactions,
-    templates: { txn: transaction() },
+    templates: { txn: transaction(shapes.listSteps) },
   },
   // Go programs often return 0 for a register that was never written. No client writes 0.
   {
     name: 'txn-rw-register',
     workload: 'rw-register',
     claim: transactions,
-    templates: { txn: transaction(0) },
+    templates: { txn: transaction(shapes.registerSteps, 0) },
   },
 ];

@@ -69,7 +69,18 @@ export class MaelstromNodes implements Wiring, NodeClient {
   }
 
   async problems(): Promise<readonly Phrase[]> {
-    return problemsIn(await this.report());
+    return this.problemsIn(await this.report());
+  }
+
+  /** One warning for each kind of protocol error that the switchboard or a client has seen. */
+  problemsIn({ problems }: SwitchboardReport): readonly Phrase[] {
+    const all = Object.values({ ...problems, ...this.clients.problems.all });
+    return all.map(({ what, count, first: example, rejectedFrom: node }) => {
+      const first = storedPhrase(example);
+      return node === undefined
+        ? message('bad-messages', { what, count, first })
+        : message('maelstrom.rejects', { node, what, count, first });
+    });
   }
 
   /** Sends `init`, then `topology` if the workload uses it. Returns whether the node responded to both. */
@@ -104,25 +115,19 @@ export class MaelstromNodes implements Wiring, NodeClient {
   /** Stops waiting early if the process exits. */
   private async requestUntilExit(
     node: NodeId,
-    body: JsonObject,
+    body: JsonObject & { readonly type: string },
     readyMs: number,
     isOver?: () => boolean,
   ): Promise<JsonObject | null> {
+    const request = this.clients.setUp(node, body);
     // Stop polling after the response, or the timer would keep this process alive.
     let hasResponded = false;
-    const pending = this.sendRequest(this.clients.setUp(node, body), readyMs).finally(
-      () => (hasResponded = true),
-    );
+    const pending = this.sendRequest(request, readyMs).finally(() => (hasResponded = true));
     const exited =
       isOver && within(readyMs, () => hasResponded || isOver()).then(() => (hasResponded ? pending : null));
     const response = await Promise.race([pending, exited ?? pending]);
-    return response === 'refused' ? null : response;
+    if (response === 'refused' || response === null) return null;
+    this.clients.inspect(request, response, { type: body.type });
+    return response;
   }
-}
-
-/** One warning for each kind of protocol error. */
-export function problemsIn({ problems }: SwitchboardReport): readonly Phrase[] {
-  return Object.entries(problems).map(([what, { count, first }]) =>
-    message('bad-messages', { what: storedPhrase(what), count, first: storedPhrase(first) }),
-  );
 }

@@ -5,6 +5,7 @@ import { joined, message, phrase, withCoded } from '../../contract/messages/inde
 import { rosterOf } from '../../contract/roster.ts';
 import type { MaelstromProgram } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { maelstromQuietMs } from '../../contract/maelstromRules.ts';
 import type { Results } from '../../contract/results.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
@@ -104,6 +105,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
     virtual: async () =>
       (await import('./virtual.ts')).virtualMaelstrom({ dialect, command, topology, submission }),
     runnerOptions: () => ({
+      ...(challenge && dialect.hasQuietEnd && { quietMs: maelstromQuietMs }),
       timings:
         dialect.hasShortTimeouts === true && settings.latency === undefined
           ? timings

@@ -15,7 +15,7 @@ import type { SimNetwork } from '../../simulator/network.ts';
 import { Switchboard } from '../../runtime/switchboard/switchboard.ts';
 import { firstNumber } from './asSystem.ts';
 import { dialectIn } from './dialects.ts';
-import { MaelstromNodes, problemsIn } from './maelstromNodes.ts';
+import { MaelstromNodes } from './maelstromNodes.ts';
 import { readyMs, type MaelstromOptions } from './start.ts';
 import { neighboursIn } from './topology.ts';
 import { virtualBuild } from '../submission/virtualBuild.ts';
@@ -53,6 +53,7 @@ class StdioTransport implements GuestTransport {
       time: { scheduler, now: (act) => act?.() },
       latency: personality.network.travel ?? null,
       simulated: personality.network,
+      revision: personality.revision,
     });
     if (trace !== undefined)
       switchboard.keep({
@@ -124,7 +125,7 @@ class StdioTransport implements GuestTransport {
   }
 
   problems(): readonly Phrase[] {
-    return problemsIn(this.switchboard.report());
+    return this.client.problemsIn(this.switchboard.report());
   }
 
   private traceSite(node: NodeId, line: string, site: number | undefined): void {

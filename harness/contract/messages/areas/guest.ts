@@ -18,6 +18,14 @@ export const guestMessages = {
     en: () => 'a message has no "body" object',
     es: () => 'un mensaje no tiene el objeto "body"',
   }),
+  'message-without-src': entry({
+    en: () => 'a message has no "src" that names a node or a client',
+    es: () => 'un mensaje no tiene un "src" que nombre a un nodo o a un cliente',
+  }),
+  'message-with-extras': entry({
+    en: () => 'a message may have only "src", "dest", "body" and an integer "id"',
+    es: () => 'un mensaje solo puede tener "src", "dest", "body" y un "id" entero',
+  }),
   'printed-line': entry<Texts<'node' | 'line'>>({
     en: ({ node, line }) => `${node} printed ${line}`,
     es: ({ node, line }) => `${node} escribió ${line}`,

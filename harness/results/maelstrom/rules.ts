@@ -1,0 +1,97 @@
+/**
+ * Maelstrom demands some things that no guarantee does: well-formed messages, a response to every echo, and fresh final
+ * reads. Under `--challenge` a run that breaks such a rule fails, and otherwise it gets a warning. Pure.
+ */
+import type { RunConfig } from '../../contract/config.ts';
+import { nsPerMs, type Op } from '../../contract/event.ts';
+import { maelstromQuietMs, type MaelstromRuleKind } from '../../contract/maelstromRules.ts';
+import { message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { isUnanswered } from '../../contract/operationError.ts';
+import type { Recorded } from '../../contract/recorded.ts';
+import type { InternalFailure, Results } from '../../contract/results.ts';
+import { exactText } from '../../text/exactJson.ts';
+import { withFailure } from '../internalFailure.ts';
+import { unshownCommitWarnings } from './commits.ts';
+import { finalReadsIn, type FinalReads } from './finalReads.ts';
+import { untriedWarnings } from './untried.ts';
+
+export function withMaelstromRules(checked: Results, config: RunConfig, recorded: Recorded): Results {
+  if (config.maelstrom === undefined) return checked;
+  const { history, disturbances } = recorded;
+  const finalReads = finalReadsIn(history, config);
+  const results = withoutConvergenceTime(checked, finalReads);
+  const malformed = malformedMessage(recorded);
+  if (results.valid === false)
+    return withWarnings(results, malformed ? [] : untriedWarnings(results, { config, history, finalReads }));
+  const warned = withWarnings(results, config.workload === 'kafka' ? unshownCommitWarnings(history) : []);
+  const echo = failedEcho(config, recorded);
+  if (config.maelstrom.challenge === undefined)
+    return withWarnings(warned, echo === undefined ? [] : [phraseOf(echo, echo.explanation)]);
+  // A disturbance may have taken the nodes' time to converge.
+  const stale = disturbances === undefined ? staleFinalRead(finalReads) : undefined;
+  const failure = malformed ?? echo ?? stale;
+  if (failure === undefined) return warned;
+  const warnings = warned.warnings.filter((warning) => warning !== failure.explanation);
+  return withFailure(withCoded({ ...warned, warnings }), failure);
+}
+
+function withWarnings(results: Results, warnings: readonly Phrase[]): Results {
+  if (warnings.length === 0) return results;
+  return withCoded({ ...results, warnings: [...results.warnings, ...warnings] });
+}
+
+/** Replicas that first agree after the wait may have done so at any time during it. */
+function withoutConvergenceTime(results: Results, finalReads: FinalReads | undefined): Results {
+  if (results.figures === undefined || finalReads === undefined) return results;
+  const { convergedAtMs = 0, convergedSince: _, ...figures } = results.figures;
+  if (convergedAtMs < Math.floor(finalReads.startNs / nsPerMs)) return results;
+  const reason = message('maelstrom.unread-wait');
+  const whyNot = { ...figures.whyNot, convergedMs: reason.text };
+  const coded = [...(figures.coded ?? []), reason];
+  return { ...results, figures: { ...figures, convergedMs: null, whyNot, coded } };
+}
+
+function failureOf(
+  kind: MaelstromRuleKind,
+  { node = '', timeNs }: { readonly node?: string; readonly timeNs: number },
+  explanation: Phrase,
+): InternalFailure {
+  return withCoded({ kind, node, timeNs, explanation });
+}
+
+/** Messages are counted over the whole run, so the failure is dated at its end. */
+function malformedMessage({ history, warnings = [] }: Recorded): InternalFailure | undefined {
+  for (const warning of warnings) {
+    if (typeof warning === 'string' || warning.code !== 'maelstrom.rejects') continue;
+    const place = { node: warning.args['node'] as string, timeNs: history.at(-1)?.timeNs ?? 0 };
+    return failureOf('malformed-message', place, warning);
+  }
+  return undefined;
+}
+
+/** Maelstrom's checker has no notion of failure: an error or a timeout is a wrong echo. */
+function failedEcho(config: RunConfig, recorded: Recorded): InternalFailure | undefined {
+  if (config.workload !== 'echo') return undefined;
+  const { history, interrupted = false, disturbances } = recorded;
+  // Partitions do not cut off clients.
+  const hasNodeFaults = config.schedule.some(({ fault }) => fault !== 'partition');
+  const isSilenceExcused = hasNodeFaults || interrupted || disturbances !== undefined;
+  const ended = history.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
+  const isFailed = ({ type, error }: Op): boolean =>
+    type !== 'ok' && !(isSilenceExcused && isUnanswered(error));
+  const failed = ended.filter(isFailed);
+  const [first] = failed;
+  if (first === undefined) return undefined;
+  const { node = '', value, error = '' } = first;
+  const counts = { count: failed.length, all: ended.length };
+  // The status is made up by the client.
+  const quoted = { node, value: exactText(value), error: error.replace(/^\d{3} /, '') };
+  return failureOf('failed-echo', first, message('maelstrom.failed-echo', { ...counts, ...quoted }));
+}
+
+function staleFinalRead(finalReads: FinalReads | undefined): InternalFailure | undefined {
+  if (finalReads?.wrong === undefined) return undefined;
+  const { read, problem } = finalReads.wrong;
+  const explanation = message('maelstrom.final-read', { seconds: maelstromQuietMs / 1000, problem });
+  return failureOf('stale-final-read', read, explanation);
+}

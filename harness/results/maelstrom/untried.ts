@@ -1,0 +1,60 @@
+/** Tells the author of a program that fails here, but may pass under Maelstrom, what this run did in addition. Pure. */
+import type { RunConfig } from '../../contract/config.ts';
+import { type Op } from '../../contract/event.ts';
+import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
+import type { Results } from '../../contract/results.ts';
+import { decidingVerdicts } from '../standing.ts';
+import type { FinalReads } from './finalReads.ts';
+
+interface FailedRun {
+  readonly config: RunConfig;
+  readonly history: readonly Op[];
+  readonly finalReads: FinalReads | undefined;
+}
+
+const offsetKinds = new Set(['nonmonotonic-commit', 'never-committed']);
+/** The challenges of these workloads have two clients for each node, and the others one. */
+const withTwoClients = new Set(['kafka', 'rw-register']);
+
+export function untriedWarnings(results: Results, run: FailedRun): readonly Phrase[] {
+  const check = untriedCheck(results, run);
+  const isChallenge = run.config.maelstrom?.challenge !== undefined;
+  const reasons = check === undefined ? (isChallenge ? harderConditions(results, run) : []) : [check];
+  return reasons.map((why) => message('maelstrom.untried', { why }));
+}
+
+/** Set if every violation was found by a check that Maelstrom lacks. */
+function untriedCheck(results: Results, { finalReads }: FailedRun): Phrase | undefined {
+  if (results.internalFailure !== undefined) return undefined;
+  const violated = decidingVerdicts(results).filter(([, { valid }]) => valid === false);
+  const anomalies = violated.flatMap(([, verdict]) => verdict.anomalies);
+  if (anomalies.length === 0) return undefined;
+  if (anomalies.every(({ kind }) => offsetKinds.has(kind))) return message('maelstrom.untried-offsets');
+  if (violated.every(([name]) => name === 'edge-cases')) return message('maelstrom.untried-edge-case');
+  if (finalReads !== undefined && finalReads.wrong === undefined) return message('maelstrom.untried-reads');
+  return undefined;
+}
+
+function harderConditions({ faults }: Results, { config, history }: FailedRun): readonly Phrase[] {
+  const others = Object.keys(faults).filter((name) => name !== 'partition' && faults[name]!.injected > 0);
+  const perNode = withTwoClients.has(config.workload) ? 2 : 1;
+  const most = config.concurrency > perNode * config.nodes ? mostRequestsAtANode(history) : 0;
+  return [
+    ...(others.length > 0 ? [message('maelstrom.untried-faults', { faults: listOf(others, 'and') })] : []),
+    ...(most > perNode ? [message('maelstrom.untried-clients', { most, perNode })] : []),
+  ];
+}
+
+function mostRequestsAtANode(history: readonly Op[]): number {
+  const open = new Map<Op['process'], Op['node']>();
+  let most = 0;
+  for (const { process, type, node } of history) {
+    if (type !== 'invoke') {
+      open.delete(process);
+      continue;
+    }
+    open.set(process, node);
+    most = Math.max(most, [...open.values()].filter((other) => other === node).length);
+  }
+  return most;
+}
