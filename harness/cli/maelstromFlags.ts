@@ -43,7 +43,8 @@ export function addMaelstromAliases(command: Command): Command {
     .addOption(new Option('--latency-dist <kind>').choices(['constant', 'uniform', 'exponential']).hideHelp())
     .addOption(new Option('--bin <program>').hideHelp());
   addAlias(command, '--availability', 'fail-if', (share) => `availability<${share === 'total' ? 1 : share}`);
-  for (const [alias, name] of Object.entries(maelstromAliases)) addAlias(command, alias, name);
+  for (const [alias, name] of Object.entries(maelstromAliases))
+    addAlias(command, alias, name, name === 'guarantee' ? guaranteeOf : undefined);
   for (const alias of maelstromOptions)
     addAlias(command, alias, 'set', (value) => `${new Option(alias).attributeName()}=${value}`);
   for (const ignored of maelstromLogFlags) command.addOption(new Option(ignored).hideHelp());
@@ -63,4 +64,18 @@ function nodeCount(text: string): number {
 
 function clients(text: string): Concurrency {
   return perNodeConcurrency.test(text) ? (text as Concurrency) : wholeNumber(...runLimits.concurrency)(text);
+}
+
+/**
+ * Elle's models that Ordeal names otherwise. Without predicates, repeatable read is serializability. Elle knows no anomaly
+ * of monotonic atomic view beyond those of read committed.
+ */
+const elleModels = new Map([
+  ['strong-serializable', 'strict-serializable'],
+  ['repeatable-read', 'serializable'],
+  ['monotonic-atomic-view', 'read-committed'],
+]);
+
+function guaranteeOf(model: string): string {
+  return elleModels.get(model) ?? model;
 }

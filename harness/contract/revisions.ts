@@ -89,6 +89,8 @@ const since = {
   'failed-lookups': 3,
   /** Maelstrom's services also respond to a request without `msg_id`. */
   'unnumbered-requests': 3,
+  /** A Maelstrom program's keys get 16 writes by default, and not 40. */
+  'short-lived-keys': 3,
   /** A challenge leaves the nodes alone before its final reads (run/recovery.ts). */
   'quiet-recovery': 3,
 } as const;

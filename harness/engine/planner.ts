@@ -118,7 +118,7 @@ export function planSeeded<Model extends System>(
   } = settings;
 
   const workload = chooseWorkload(target, settings, settings.directed !== undefined);
-  const unsized = optionsForWorkload(model, set, workload.name);
+  const unsized = optionsForWorkload(model, set, workload.name, settings.revision);
   const nodes = clusterSize(target, settings.nodes, unsized);
   const placed = settings.ignoresRegions ? unsized : withRegions(model, unsized, nodes, settings.latency);
   const options = sizedFor(model, placed, nodes);

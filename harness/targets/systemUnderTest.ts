@@ -91,7 +91,7 @@ export interface SystemUnderTest<Model extends System = System> {
   /** The protocols to decode in the message log, besides HTTP. Default: gRPC, with numbered fields. */
   readonly peerProtocols?: () => Promise<readonly Protocol[]>;
   /** Overrides for the runner: timeouts, a fixed leader, and the subset of nodes that clients use. */
-  runnerOptions?(config: RunConfig): Pick<RunnerOptions, 'timings' | 'leader' | 'entrances'>;
+  runnerOptions?(config: RunConfig): Pick<RunnerOptions, 'timings' | 'leader' | 'entrances' | 'quietMs'>;
   /** For programs that might not implement their declared protocol. */
   preflight?(run: Run, plan: RunPlan, paths: RunPaths): Preflight;
   /** Caveats that apply to any run with this configuration. */

@@ -89,7 +89,7 @@ describe('a program written for Maelstrom', () => {
       `${exitCode === 0 ? 'passes' : 'loses values and fails'} the single-node broadcast challenge`,
       async () => {
         const broadcast = program(
-          `(body.type === 'broadcast' && ${isKept} && kept.push(body.message), { type: body.type + '_ok', messages: kept })`,
+          `(body.type === 'broadcast' && ${isKept} && kept.push(body.message), { type: body.type + '_ok', messages: body.type === 'read' ? kept : undefined })`,
         );
         const { code, stdout, stderr } = await run(`${broadcast}const kept = []; let seen = 0;`, [
           '--challenge',

@@ -5,12 +5,18 @@ import { transactionOptions } from '../../../workloads/transactions.ts';
 import { operationsProfile } from '../../client/profiles/operations.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
+import { applies } from '../../contract/revisions.ts';
 import type { Dialect } from './dialects.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { maelstromSurvives, type Durability } from '../../faults/survival.ts';
 
 /** Maelstrom numbers nodes from n0, and many programs make n0 their leader. */
 export const firstNumber = 0;
+
+/** With Maelstrom's defaults. */
+const options = transactionOptions.map((option) =>
+  option.type === 'number' && option.name === 'maxWritesPerKey' ? { ...option, default: 16 } : option,
+);
 
 /** What a program's submission.json claims about its data. */
 export function durabilityOf(manifest?: Pick<Manifest, 'durable' | 'survivesPowerLoss'>): Durability {
@@ -23,7 +29,9 @@ export function systemOf({ name, workload, claim, templates }: Dialect, durabili
     name,
     summary: `a Maelstrom program for the workload ${name}`,
     nodesDefault: 5,
-    options: templates.txn === undefined ? [] : transactionOptions,
+    options: templates.txn === undefined ? [] : options,
+    defaultsFor: (_workload, revision) =>
+      templates.txn === undefined || applies('short-lived-keys', revision) ? {} : { maxWritesPerKey: 40 },
     workloads: [workload],
     api: 'operations',
     routes: Object.values(templates).map(({ type }) => ({ method: 'POST', path: `/${type}` })),

@@ -21,6 +21,16 @@ describe("Maelstrom's flags", () => {
     assert.deepEqual(settingsIn(command), { ...own, ...rest, args: ['--fast'] });
   });
 
+  it("take Elle's names of consistency models", () => {
+    const guaranteeOf = (model: string): unknown =>
+      settingsIn(addRunFlags(new Command()).parse(['--consistency-models', model], { from: 'user' }))
+        .guarantee;
+    assert.deepEqual(['repeatable-read', 'monotonic-atomic-view'].map(guaranteeOf), [
+      'serializable',
+      'read-committed',
+    ]);
+  });
+
   it('include those of its tutorial and its transaction tests', () => {
     const line =
       '--nodes n1,n2 --concurrency 10n --test-count 5 --key-count 2 --max-txn-length 3 --log-net-send --log-net-recv';

@@ -65,33 +65,70 @@ describe('the switchboard', () => {
   });
 
   it('continues after a bad line, and reports the first of each kind', () => {
-    for (const line of ['hello', 'again', '{"dest":"n9","body":{}}', '{"body":{}}', '{"dest":"n2"}'])
+    for (const line of [
+      'hello',
+      'again',
+      '{"src":"n1","dest":"n9","body":{}}',
+      '{"body":{}}',
+      '{"dest":"n2"}',
+    ])
       board.receive(n1, line);
     const { problems } = board.report();
     assert.deepEqual(
       Object.values(problems).map(({ count, first }) => [count, first]),
       [
         [2, 'n1 printed hello'],
-        [1, 'n1 printed {"dest":"n9","body":{}}'],
+        [1, 'n1 printed {"src":"n1","dest":"n9","body":{}}'],
         [1, 'n1 printed {"body":{}}'],
         [1, 'n1 printed {"dest":"n2"}'],
       ],
     );
   });
 
-  it('responds to msg_id 0, but not to messages without an id', () => {
-    board.receive(n1, '{"dest":"lin-kv","body":{"type":"write","key":1,"value":12345678901234567890}}');
-    board.receive(n1, '{"dest":"lin-kv","body":{"type":"read","key":1,"msg_id":0}}');
+  it('responds to msg_id 0, and to a request without an id', () => {
+    board.receive(
+      n1,
+      '{"src":"n1","dest":"lin-kv","body":{"type":"write","key":1,"value":12345678901234567890}}',
+    );
+    board.receive(n1, '{"src":"n1","dest":"lin-kv","body":{"type":"read","key":1,"msg_id":0}}');
     assert.match(received[n1]?.at(-1) ?? '', /"value":12345678901234567890,"in_reply_to":0/);
-    assert.equal(received[n1]?.length, 2);
+    assert.deepEqual((JSON.parse(received[n1]![1]!) as Received).body, {
+      type: 'write_ok',
+      in_reply_to: null,
+    });
   });
+
+  it('did not respond to a request without an id in revision 2', async () => {
+    board = new Switchboard({ prng: createPrng(1), time, latency: null, revision: 2 });
+    attach(n1);
+    await initialize(n1);
+    board.receive(n1, '{"src":"n1","dest":"lin-tso","body":{"type":"ts"}}');
+    assert.equal(received[n1]?.length, 1);
+  });
+
+  for (const [fields, code] of [
+    [{}, 'message-without-src'],
+    [{ src: '' }, 'message-without-src'],
+    [{ src: 'n1', id: null }, 'message-with-extras'],
+    [{ src: 'n1', time: 1 }, 'message-with-extras'],
+    [{ src: 'c4', id: 7 }, undefined],
+  ] as const)
+    it(`delivers a message with ${JSON.stringify(fields)}, and notes whether Maelstrom would`, async () => {
+      await initialize(n2);
+      board.receive(n1, JSON.stringify({ ...fields, dest: n2, body: { type: 'hello' } }));
+      await eventually('the greeting', () => last(n2).body['type'] === 'hello');
+      assert.deepEqual(
+        Object.values(board.report().problems).map(({ what, rejectedFrom }) => [what.code, rejectedFrom]),
+        code === undefined ? [] : [[code, n1]],
+      );
+    });
 
   it('partitions nodes from each other, but not from services', async () => {
     await initialize(n2);
     board.setRule(n1, n2, { ...openLink, mode: 'hold' });
     const before = received[n2]?.length;
-    board.receive(n1, '{"dest":"n2","body":{"type":"late"}}');
-    board.receive(n1, '{"dest":"lin-tso","body":{"type":"ts","msg_id":3}}');
+    board.receive(n1, '{"src":"n1","dest":"n2","body":{"type":"late"}}');
+    board.receive(n1, '{"src":"n1","dest":"lin-tso","body":{"type":"ts","msg_id":3}}');
     assert.equal(last(n1).body['type'], 'ts_ok');
     await eventually('the cut', () => board.report().traffic[0]?.held === 1);
     assert.equal(received[n2]?.length, before);
@@ -109,8 +146,8 @@ describe('the switchboard', () => {
   it('matches a response by in_reply_to, even as a string, and reports one without it', async () => {
     const pending = send(n1, { type: 'read' }, 60_000);
     const id = JSON.stringify(last(n1).body['msg_id']);
-    board.receive(n1, '{"dest":"c1","body":{"type":"read_ok"}}');
-    board.receive(n1, `{"dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
+    board.receive(n1, '{"src":"n1","dest":"c1","body":{"type":"read_ok"}}');
+    board.receive(n1, `{"src":"n1","dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
     assert.deepEqual(await pending, { type: 'read_ok', in_reply_to: id });
     assert.deepEqual(Object.keys(board.report().problems), ['a response to a client has no "in_reply_to"']);
   });
@@ -119,7 +156,7 @@ describe('the switchboard', () => {
     const request = (src: string, id: number): Promise<ClientResponse> =>
       board.request({ src, dest: n1, body: { type: 'read', msg_id: id } }, 60_000);
     const respond = (dest: string, id: number, value: string): void =>
-      board.receive(n1, JSON.stringify({ dest, body: { in_reply_to: id, value } }));
+      board.receive(n1, JSON.stringify({ src: n1, dest, body: { in_reply_to: id, value } }));
     const responses = Promise.all([request('c7', 2), request('c8', 2)]);
     respond('c7', 1, 'late');
     assert.deepEqual(board.report().problems, {});
@@ -139,7 +176,8 @@ describe('the switchboard', () => {
   it('detects a message storm', async () => {
     await initialize(n2);
     const count = 50_000;
-    for (let sent = 0; sent < count; sent++) board.receive(n1, '{"dest":"n2","body":{"type":"again"}}');
+    for (let sent = 0; sent < count; sent++)
+      board.receive(n1, '{"src":"n1","dest":"n2","body":{"type":"again"}}');
     assert.deepEqual(
       Object.entries(board.report().problems).map(([what, problem]) => [/storm/.test(what), problem.count]),
       [[true, count]],

@@ -8,6 +8,7 @@ import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import { planTest } from '../../../../harness/engine/planTest.ts';
 import { reproLine } from '../../../../harness/results/repro.ts';
 import { challenges } from '../../../../harness/targets/maelstrom/challenges.ts';
+import { optionsForWorkload } from '../../../../harness/targets/modelOptions.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { contextOf } from '../../generator/context.ts';
 
@@ -59,6 +60,12 @@ describe('the plan for a Maelstrom program', () => {
   it('has a repro command that includes settings that are defaults only for other targets', async () => {
     const { config, model } = await planTest({ bin: 'true', rate: 500, faults: 'partition,pause', seed: 1 });
     assert.match(reproLine(config, model), /--bin true .*--rate 500 .*--faults partition,pause/);
+  });
+
+  it('writes a key as often as Maelstrom does, except in revision 2', async () => {
+    const { model, config } = await planTest({ bin: 'true', workload: 'txn-list-append' });
+    assert.equal(config.options['maxWritesPerKey'], 16);
+    assert.equal(optionsForWorkload(model, [], config.workload, 2)['maxWritesPerKey'], 40);
   });
 
   it('generates transactions according to its options', async () => {
