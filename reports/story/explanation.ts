@@ -154,7 +154,7 @@ function explainViolation(
     };
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = adviceOf(sentences, diagnosis);
-  const rows: Row[] = [];
+  const rows = [...quotedMessages(diagnosis, run, language)];
   if (test !== undefined)
     rows.push({
       label: labels.test,
@@ -164,10 +164,6 @@ function explainViolation(
         run.mistake && phraseIn(run.mistake, language),
       ),
     });
-  if (run.config?.maelstrom !== undefined) {
-    const operations = observationsOf(diagnosis.witness).map(({ operation }) => operation);
-    rows.push(...exchangeRows(operations, finderOf(run), language));
-  }
   if (advice) rows.push({ label: labels.cause, text: advice.cause });
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
@@ -199,6 +195,12 @@ function explainViolation(
       definition: { label: labels.guarantee, text: `${level}: ${sentences.guarantees[level]}` },
     }),
   };
+}
+
+function quotedMessages({ witness }: Diagnosis, run: Surroundings, language: Language): readonly Row[] {
+  if (run.config?.maelstrom === undefined) return [];
+  const operations = observationsOf(witness).map(({ operation }) => operation);
+  return exchangeRows(operations, finderOf(run), language);
 }
 
 /** What was observed and what to check, in the terms of the system's architecture. */
