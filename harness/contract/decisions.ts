@@ -1,8 +1,8 @@
 /** The teacher's decisions in a gradebook. A decided grade has the teacher's points, and keeps Ordeal's own result beside them. */
 import { sumOf, type ItemGrade, type SubmissionGrade } from './grading.ts';
 
-export function hasDecision({ decision, items }: SubmissionGrade): boolean {
-  return decision !== undefined || items.some((item) => item.decision !== undefined);
+export function hasDecision({ decision, penalty, items }: SubmissionGrade): boolean {
+  return (decision ?? penalty) !== undefined || items.some((item) => item.decision !== undefined);
 }
 
 /** The item as Ordeal marked it. */
@@ -12,12 +12,12 @@ export function originalItem({ decision, ...item }: ItemGrade): ItemGrade {
 
 /** The grade as Ordeal marked it. */
 export function withoutDecisions(grade: SubmissionGrade): SubmissionGrade {
-  return hasDecision(grade) ? withItems(grade, grade.items.map(originalItem)) : grade;
+  return hasDecision(grade) || grade.isInDoubt ? withItems(grade, grade.items.map(originalItem)) : grade;
 }
 
 /** The grade that these items add up to. */
 export function withItems(
-  { decision: _, ...grade }: SubmissionGrade,
+  { decision: _decision, penalty: _penalty, isInDoubt: _isInDoubt, ...grade }: SubmissionGrade,
   items: readonly ItemGrade[],
 ): SubmissionGrade {
   const needsPerson = items.some(({ status }) => status === 'withheld');
@@ -40,6 +40,13 @@ export function undecidedItems(grade: SubmissionGrade): readonly ItemGrade[] {
 }
 
 /** The ids of the items, and `total`, whose decisions were made about other work. */
-export function staleDecisions({ decision, items }: SubmissionGrade): readonly string[] {
-  return [...items, { id: 'total', decision }].filter((one) => one.decision?.isStale).map(({ id }) => id);
+export function staleDecisions({ decision, penalty, items }: SubmissionGrade): readonly string[] {
+  const ids = items.filter((item) => item.decision?.isStale).map(({ id }) => id);
+  return decision?.isStale || penalty?.isStale ? [...ids, 'total'] : ids;
+}
+
+/** The ids of the items whose decisions do not count, because the teacher set another total than their sum. */
+export function overriddenDecisions({ decision, penalty, score, items }: SubmissionGrade): readonly string[] {
+  if (decision === undefined || (penalty?.before ?? score) === sumOf(items, 'points')) return [];
+  return items.filter((item) => item.decision !== undefined).map(({ id }) => id);
 }

@@ -3,9 +3,10 @@
  * Grades follow from the rubric and the trials alone (grading/scoring/mark.ts).
  */
 import type { Disturbance } from './disturbance.ts';
+import type { EnteredMark, MarkChange, NotEntered } from './enteredMark.ts';
 import type { Guarantee } from './guarantee.ts';
 import type { Coded } from './messages/message.ts';
-import type { StoredDecisions } from './storedDecisions.ts';
+import type { Decision, Penalty, StoredDecisions } from './storedDecisions.ts';
 import type { Conditions, ItemPromise, RuleName, StatedPromise } from './statement.ts';
 import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
@@ -317,9 +318,15 @@ export interface SubmissionGrade {
   readonly max: number;
   /** If present, `score` is the teacher's, and need not be the sum of the items. */
   readonly decision?: Decision;
+  /** It has been taken from `score`. */
+  readonly penalty?: Penalty;
+  /** A row of decisions that may be about it was rejected, or is about other work. */
+  readonly isInDoubt?: true;
+  /** What grades.csv has in the class list's column. Absent if nothing was entered, and in older gradebooks. */
+  readonly entered?: EnteredMark;
   /** The release that graded it, if the grade was kept from a gradebook of another release. */
   readonly release?: string;
-  /** Whether an item is withheld, and no decision settles it. `score` is then only the sum of the other items. */
+  /** Whether `score` is provisional: it is in doubt, or leaves out a withheld item that no decision settles. */
   readonly needsPerson: boolean;
   readonly items: readonly ItemGrade[];
   readonly omitted?: readonly Omission[];
@@ -328,13 +335,6 @@ export interface SubmissionGrade {
   /** A remark for the teacher, which changes no points. At most one for each program. */
   readonly copies?: readonly UnitCopy[];
   readonly seconds: number;
-}
-
-/** Why the teacher set the points of an item or of a submission. */
-export interface Decision {
-  readonly reason: string;
-  /** The submission's files or the maximum have changed since. It applies all the same. */
-  readonly isStale?: true;
 }
 
 /** A program that is a part of a unit, unchanged but for its comments. */
@@ -417,6 +417,8 @@ export interface Reconciliation {
   readonly versions?: readonly (readonly string[])[];
   /** The name under which this grading kept a grades.csv that may have been edited. */
   readonly keptCsv?: string;
+  /** The marks that this command changed. Absent if there are none. */
+  readonly changes?: readonly MarkChange[];
   readonly roster?: {
     readonly students: number;
     readonly matched: number;
@@ -469,15 +471,6 @@ export interface LeftOver {
   readonly name: string;
   /** Who handed it in beside a submission. Absent if it belongs to none. */
   readonly owner?: string;
-}
-
-/**
- * Why a graded student's cell in the roster stayed as it was: an item is `withheld`, they have `several` submissions
- * with different scores, the column's `scale` is unknown, or the cell holds the teacher's own grade or comment.
- */
-export interface NotEntered {
-  readonly student: string;
-  readonly why: 'withheld' | 'several' | 'scale' | 'grade-kept' | 'comment-kept';
 }
 
 /** Whether every item is withheld, so that the score of 0 says nothing. */

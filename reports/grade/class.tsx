@@ -147,11 +147,14 @@ function Reconciliation({ title, totals, lists }: Account): JSX.Element {
           <li key={total}>{total}</li>
         ))}
       </ul>
-      {lists.map(({ label, names, remedy }) => (
-        <p key={label}>
-          <b>{label}:</b> {names.join('; ')}
-          {remedy !== undefined && <small> · {remedy}</small>}
-        </p>
+      {lists.map(({ label, names, remedy, rows = [] }) => (
+        <div key={label}>
+          <p>
+            <b>{label}:</b> {names.join('; ')}
+            {remedy !== undefined && <small> · {remedy}</small>}
+          </p>
+          {rows.length > 0 && <pre>{rows.join('\n')}</pre>}
+        </div>
       ))}
     </Panel>
   );

@@ -28,7 +28,9 @@ export function StudentDecisions({
           </h3>
           <dl class="advice">
             <AdviceRow label={words.reason} text={decision.reason} />
-            <AdviceRow label={words.original} text={explained(decision, language)} />
+            {decision.original !== undefined && (
+              <AdviceRow label={words.original} text={explained(decision, language)} />
+            )}
           </dl>
         </article>
       ))}
@@ -37,7 +39,7 @@ export function StudentDecisions({
 }
 
 /** Why Ordeal failed a hidden item would disclose its test. */
-function explained({ item, original }: ShownDecision, language: string): string {
+function explained({ item, original = '' }: ShownDecision, language: string): string {
   const why = item?.visibility === 'visible' ? item.why : undefined;
   return why === undefined ? original : `${original}: ${headline(textIn(why, language))}`;
 }
@@ -51,8 +53,8 @@ export function ClassDecisions({ submissions, language }: Part): JSX.Element | n
         {all.map(({ grade, item, title, points, original, reason }, at) => (
           <li key={at}>
             <a href={`${pageOf(grade)}#decisions`}>{visible(grade.student ?? grade.name, 80)}</a>,{' '}
-            {visible(textIn(item?.title ?? title, language))}: <b>{points}</b> (Ordeal: {original}).{' '}
-            {visible(reason, 300)}
+            {visible(textIn(item?.title ?? title, language))}: <b>{points}</b>
+            {original !== undefined && ` (Ordeal: ${original})`}. {visible(reason, 300)}
           </li>
         ))}
       </ul>

@@ -1,5 +1,6 @@
 /** The teacher's decisions, and scores that still wait for one, in the words that all outputs share. */
 import { originalItem, pendingItems, withoutDecisions } from '../../harness/contract/decisions.ts';
+import type { FinalScore } from '../../harness/contract/enteredMark.ts';
 import {
   isUnscored,
   sumOf,
@@ -9,6 +10,7 @@ import {
   type SubmissionGrade,
 } from '../../harness/contract/grading.ts';
 import { csvLine, plainText } from '../../harness/text/spreadsheet.ts';
+import { decimal } from '../data/format.ts';
 import { truncated } from '../data/text.ts';
 import { decisionWords } from './decisionWords.ts';
 import { gradeWords } from './words.ts';
@@ -20,13 +22,17 @@ export interface ShownDecision {
   /** What the student may be told that it is about. */
   readonly title: string;
   readonly points: string;
-  readonly original: string;
+  /** Ordeal's result. Absent for a penalty. */
+  readonly original?: string;
   readonly reason: string;
 }
 
-/** Those about items, then the one about the total. */
+/** Those about items, then those about the total. */
 export function decisionsOf(grade: SubmissionGrade, language: string): readonly ShownDecision[] {
-  const all = [...grade.items.map((item) => itemDecision(item, language)), totalDecision(grade, language)];
+  const all = [
+    ...grade.items.map((item) => itemDecision(item, language)),
+    ...totalDecisions(grade, language),
+  ];
   return all.filter((one) => one !== undefined);
 }
 
@@ -42,18 +48,36 @@ export function itemDecision(item: ItemGrade, language: string): ShownDecision |
   };
 }
 
-export function totalDecision(grade: SubmissionGrade, language: string): ShownDecision | undefined {
+/** The total that the teacher set, and then the penalty. */
+export function totalDecisions(grade: SubmissionGrade, language: string): readonly ShownDecision[] {
+  return [totalDecision(grade, language), penaltyDecision(grade, language)].filter(
+    (one) => one !== undefined,
+  );
+}
+
+function totalDecision(grade: SubmissionGrade, language: string): ShownDecision | undefined {
   if (grade.decision === undefined) return undefined;
   return {
     title: decisionWords(language).total,
-    points: gradeWords(language).of(grade.score, grade.max),
+    points: gradeWords(language).of(grade.penalty?.before ?? grade.score, grade.max),
     original: sumText(withoutDecisions(grade).items, language, { isSettled: true }),
     reason: grade.decision.reason,
   };
 }
 
+/** As in `-10 % (80 → 72 of 100)`. While the score is provisional, so is the effect. */
+function penaltyDecision(grade: SubmissionGrade, language: string): ShownDecision | undefined {
+  const { penalty, needsPerson, score, max } = grade;
+  if (penalty === undefined) return undefined;
+  const { number, of } = gradeWords(language);
+  const amount = penalty.percent === undefined ? number(penalty.points) : `${number(penalty.percent)} %`;
+  const effect = needsPerson ? '' : ` (${number(penalty.before)} → ${of(score, max)})`;
+  return { title: decisionWords(language).penalty, points: `-${amount}${effect}`, reason: penalty.reason };
+}
+
 export function decisionText({ points, original, reason }: ShownDecision, language: string): string {
-  return `${points}, ${decisionWords(language).decided} (Ordeal: ${original}): ${reason}`;
+  const beside = original === undefined ? '' : ` (Ordeal: ${original})`;
+  return `${points}, ${decisionWords(language).decided}${beside}: ${reason}`;
 }
 
 /** As in `4 of 4; 6 points withheld for manual review`: withheld points are neither earned nor lost. */
@@ -67,8 +91,28 @@ export function sumText(items: readonly ItemGrade[], language: string, { isSettl
   return judged.length === 0 ? open : `${known}; ${open}`;
 }
 
-export function scoreText({ needsPerson, items, score, max }: SubmissionGrade, language: string): string {
-  return needsPerson ? sumText(items, language) : gradeWords(language).of(score, max);
+export function scoreText(grade: SubmissionGrade, language: string): string {
+  if (grade.isInDoubt) return decisionWords(language).inDoubt;
+  return grade.needsPerson ? sumText(grade.items, language) : finalText(grade, language);
+}
+
+/** As in `93.5 of 100, entered as 4.68 of 5`. */
+function finalText(final: FinalScore, language: string): string {
+  const points = gradeWords(language).of(final.score, final.max);
+  const entered = enteredText(final, language);
+  return entered === undefined ? points : decisionWords(language).enteredAs(points, entered);
+}
+
+/** As in `4.50 of 5`. Undefined if nothing was entered, or the score itself. */
+export function enteredText({ score, max, entered }: FinalScore, language: string): string | undefined {
+  if (entered === undefined || (entered.mark === score && entered.outOf === max)) return undefined;
+  const outOf = gradeWords(language).number(entered.outOf);
+  return decisionWords(language).of(markDigits(entered.mark, language), outOf);
+}
+
+/** With two decimals, as in grades.csv. */
+export function markDigits(mark: number, language: string): string {
+  return decimal(mark.toFixed(2), language === 'es' ? 'es' : 'en');
 }
 
 /** The sum of the hidden items, if there are any. */

@@ -10,6 +10,7 @@ import {
 } from '../../harness/contract/grading.ts';
 import { visible } from '../data/text.ts';
 import { pageOf, type Part } from './classPart.ts';
+import { enteredText, markDigits } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 
 interface Column {
@@ -67,6 +68,7 @@ function Table({
   ...part
 }: Part & { readonly columns: readonly Column[]; readonly hasScore: boolean }): JSX.Element {
   const { submissions, words, language } = part;
+  const hasEntered = hasScore && submissions.some((grade) => enteredText(grade, language) !== undefined);
   const heading = (text: string): JSX.Element => (
     <button type="button" title={words.class.sort}>
       {visible(text, 200)}
@@ -78,6 +80,7 @@ function Table({
         <thead>
           <tr>
             <th scope="col">{heading(words.class.submission)}</th>
+            {hasEntered && <th scope="col">{heading(decisionWords(language).entered)}</th>}
             {hasScore && <th scope="col">{heading(words.class.score)}</th>}
             {columns.map(({ title, items }, at) => (
               <th key={at} scope="col">
@@ -94,10 +97,11 @@ function Table({
                 <a href={pageOf(grade)}>{visible(grade.student ?? grade.name, 60)}</a>
                 {hasScore && <Copies grade={grade} words={words} />}
               </th>
+              {hasEntered && <Entered {...part} grade={grade} />}
               {hasScore && (
                 <td data-value={grade.needsPerson ? unknownRank : grade.score}>
                   <b>{grade.needsPerson ? '?' : words.number(grade.score)}</b> / {words.number(grade.max)}
-                  {grade.decision && ' *'}
+                  {(grade.decision ?? grade.penalty) && ' *'}
                 </td>
               )}
               {columns.map((column, at) => (
@@ -109,6 +113,7 @@ function Table({
         <tfoot>
           <tr>
             <th scope="row">{words.class.passed}</th>
+            {hasEntered && <td />}
             {hasScore && <td />}
             {columns.map((column, at) => (
               <td key={at}>{passRate(column, submissions)}</td>
@@ -117,6 +122,18 @@ function Table({
         </tfoot>
       </table>
     </div>
+  );
+}
+
+/** The mark in the class list. The reconciliation says why one is missing. */
+function Entered({ grade, words, language }: Part & { readonly grade: SubmissionGrade }): JSX.Element {
+  const { entered, needsPerson } = grade;
+  if (entered === undefined)
+    return <td data-value={unknownRank}>{needsPerson ? symbols.open : symbols.absent}</td>;
+  return (
+    <td data-value={entered.mark}>
+      <b>{markDigits(entered.mark, language)}</b> / {words.number(entered.outOf)}
+    </td>
   );
 }
 

@@ -1,10 +1,16 @@
 /** The account that ends a grading, in words. The terminal and the class page show the same one. */
-import { hasDecision, staleDecisions, undecidedItems } from '../../harness/contract/decisions.ts';
-import type { Gradebook, NotEntered, SubmissionGrade } from '../../harness/contract/grading.ts';
+import {
+  hasDecision,
+  overriddenDecisions,
+  staleDecisions,
+  undecidedItems,
+} from '../../harness/contract/decisions.ts';
+import type { FinalScore, NotEntered } from '../../harness/contract/enteredMark.ts';
+import type { Gradebook, SubmissionGrade } from '../../harness/contract/grading.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import { plural } from '../data/format.ts';
-import { visible } from '../data/text.ts';
-import { decisionsOf } from './decisions.ts';
+import { legible, visible } from '../data/text.ts';
+import { decisionsOf, enteredText } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 import { wasSearchCutShort } from './itemEvidence.ts';
 import { contradictionText, scaleText } from './rosterWords.ts';
@@ -23,6 +29,8 @@ export interface AccountList {
   readonly names: readonly string[];
   /** What the teacher should do about them. */
   readonly remedy?: string;
+  /** Lines to write in the table of decisions. */
+  readonly rows?: readonly string[];
 }
 
 type List =
@@ -73,6 +81,7 @@ const english: Words = {
     contradictions: 'No grade entered, because the id and the name contradict each other',
     ambiguities: 'No grade entered, because the name can mean several students (rename the folder)',
     withheld: 'No grade entered, because items need a rerun or manual review',
+    decision: 'No grade entered, because a decision is in doubt',
     several: 'No grade entered, because the student has submissions with different scores',
     scale: "No grade entered, because the column's maximum is unknown (give it with --out-of)",
     'grade-kept': "The roster's own grade was kept (--replace-grades replaces it)",
@@ -106,6 +115,7 @@ const spanish: Words = {
     contradictions: 'Nota no registrada, porque el identificador y el nombre se contradicen',
     ambiguities: 'Nota no registrada, porque el nombre puede ser de varios estudiantes (renombra la carpeta)',
     withheld: 'Nota no registrada, porque hay criterios por repetir o revisar',
+    decision: 'Nota no registrada, porque hay una decisión dudosa',
     several: 'Nota no registrada, porque hay varias entregas con notas distintas',
     scale: 'Nota no registrada, porque se desconoce el máximo de la columna (indícalo con --out-of)',
     'grade-kept': 'Se conservó la nota de la lista (--replace-grades la sustituye)',
@@ -130,23 +140,39 @@ function warningsOf(
   const words = decisionWords(language);
   const { versions = [], keptCsv } = reconciliation ?? {};
   const removed = decisions?.removed?.map(({ submission, item = 'total' }) => `${submission} (${item})`);
+  const named = (idsOf: (grade: SubmissionGrade) => readonly string[]): readonly string[] =>
+    submissions.flatMap((grade) => idsOf(grade).map((id) => `${grade.name} (${id})`));
+  const lines = (rows: readonly string[]): readonly string[] => rows.map(legible);
   return [
     ...versions.map((names, at) => ({
       label: words.version(at + 1, versions.length),
       names,
       ...(at === versions.length - 1 && { remedy: words.versionRemedy }),
     })),
-    ...localized(decisions?.rejected ?? [], language).map(({ row, why }) => ({
+    ...localized(decisions?.rejected ?? [], language).map(({ row, why, replacements = [] }) => ({
       label: words.rejected(row),
       names: [why],
+      rows: lines(replacements),
     })),
-    {
-      ...words.stale,
-      names: submissions.flatMap((grade) => staleDecisions(grade).map((id) => `${grade.name} (${id})`)),
-    },
+    { ...words.stale, names: named(staleDecisions), rows: lines(decisions?.confirmations ?? []) },
+    { ...words.overridden, names: named(overriddenDecisions) },
     { ...words.removed, names: [...new Set(removed)] },
     { ...words.keptCsv, names: keptCsv === undefined ? [] : [keptCsv] },
   ];
+}
+
+/** One sanitised line for each mark that the last command changed, as in `Ana: 3.80 of 5 (76 of 100) → 4.68 of 5 (93.5 of 100)`. */
+export function changeLines({ submissions, reconciliation }: Gradebook, language: string): readonly string[] {
+  const text = (final: FinalScore | undefined): string => {
+    if (final === undefined) return decisionWords(language).waiting;
+    const points = gradeWords(language).of(final.score, final.max);
+    const entered = enteredText(final, language);
+    return entered === undefined ? points : `${entered} (${points})`;
+  };
+  return (reconciliation?.changes ?? []).map(({ submission, before, after }) => {
+    const student = submissions.find(({ name }) => name === submission)?.student;
+    return `${visible(student ?? submission, nameLengthMax)}: ${text(before)} → ${text(after)}`;
+  });
 }
 
 /** A gradebook of an earlier release records only the missing students. */
@@ -169,6 +195,7 @@ export function accountOf(book: Gradebook, language: string): Account {
       ({ submission, students }) => `${submission} (${students.join(' / ')})`,
     ),
     withheld: notEntered('withheld'),
+    decision: notEntered('decision'),
     several: notEntered('several'),
     scale: notEntered('scale'),
     'grade-kept': notEntered('grade-kept'),

@@ -30,7 +30,7 @@ import { AdviceRow } from '../panels/advice.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
 import { StudentDecisions } from './decisionPanels.tsx';
-import { hiddenText, scoreText } from './decisions.ts';
+import { enteredText, hiddenText, scoreText } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
 import { fittingHints } from './hints.ts';
@@ -155,20 +155,25 @@ interface Part {
 
 function Score({ grade, words, language }: Part & { readonly grade: SubmissionGrade }): JSX.Element {
   const isFull = !grade.needsPerson && grade.score === grade.max;
+  const points = grade.needsPerson ? unknownOf(grade.max, words) : words.of(grade.score, grade.max);
+  const entered = enteredText(grade, language);
   return (
     <header class="verdict score">
       <div class="verdict-head">
         <ScoreIcon grade={grade} size={56} />
         <div>
-          <h1>{grade.needsPerson ? unknownOf(grade.max, words) : words.of(grade.score, grade.max)}</h1>
+          <h1>{entered ?? points}</h1>
           <p class="story">
             {visible(grade.student ?? grade.name, 100)} · {visible(textIn(grade.rubric.title, language), 200)}
+            {entered !== undefined && ` · ${decisionWords(language).ofRubric(points)}`}
           </p>
         </div>
       </div>
       {grade.needsPerson && (
         <p class="note">
-          {scoreText(grade, language)}. {words.provisional}
+          {grade.isInDoubt
+            ? decisionWords(language).provisional
+            : `${scoreText(grade, language)}. ${words.provisional}`}
         </p>
       )}
       <details open={isFull}>

@@ -11,7 +11,7 @@ import {
 import { headline, legible, truncated } from '../../../reports/data/text.ts';
 import { decisionsOf, decisionText, rowsToAdd, scoreText } from '../../../reports/grade/decisions.ts';
 import { decisionWords } from '../../../reports/grade/decisionWords.ts';
-import { accountOf, type AccountList } from '../../../reports/grade/reconciliation.ts';
+import { accountOf, changeLines, type AccountList } from '../../../reports/grade/reconciliation.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { staleDecisions, undecidedItems } from '../../contract/decisions.ts';
 import { exitCodes } from '../../contract/exit.ts';
@@ -44,15 +44,19 @@ export function printGrades(book: Gradebook, flags: GradeOutput): void {
   for (const { kind, file } of reporter)
     if (kind === 'gradescope' && file !== undefined && only !== undefined)
       writeAtomically(file, `${JSON.stringify(gradescopeResults(only, language), null, 2)}\n`);
-  const scores = submissions.map(({ name, student, score, max, needsPerson, decision, items }) => ({
-    name,
-    student,
-    score,
-    max,
-    needsPerson,
-    decision,
-    items: items.map(itemJson),
-  }));
+  const scores = submissions.map(
+    ({ name, student, score, max, needsPerson, decision, penalty, entered, items }) => ({
+      name,
+      student,
+      score,
+      max,
+      needsPerson,
+      decision,
+      penalty,
+      entered,
+      items: items.map(itemJson),
+    }),
+  );
   const rejectedDecisions = book.decisions?.rejected;
   if (json === true)
     process.stdout.write(`${JSON.stringify({ submissions: scores, reconciliation, rejectedDecisions })}\n`);
@@ -77,7 +81,9 @@ export function gradesSummary(book: Gradebook, flags: SummaryFlags): string {
   const { out, language } = flags;
   const page = pathToFileURL(resolve(out, 'index.html')).href;
   const { totals, lists } = accountOf(book, language);
+  const changes = changeLines(book, language).map((line) => `  ${line}`);
   const account = [
+    ...(changes.length > 0 ? [`${decisionWords(language).changes}:`, ...changes, ''] : []),
     ...totals,
     ...lists.flatMap(listLines),
     ...unusedTables(book, flags),
@@ -105,19 +111,15 @@ function howToDecide(book: Gradebook, flags: SummaryFlags): readonly string[] {
   return [words.add(file), ...rows, `${words.apply} ${decideCommand(file, flags)}`].map(legible);
 }
 
-function decideCommand(file: string, flags: SummaryFlags): string {
-  const { out, language, roster, column, outOf, replaceGrades } = flags;
-  const values = Object.entries({ '--out': out, '--roster': roster, '--column': column, '--out-of': outOf });
-  const args = shellCommand([
-    file,
-    ...values.flatMap(([flag, value]) => (value === undefined ? [] : [flag, String(value)])),
-    ...(replaceGrades === true ? ['--replace-grades'] : []),
-  ]);
+/** The gradebook remembers all other flags. */
+function decideCommand(file: string, { out, language, replaceGrades }: SummaryFlags): string {
+  const args = shellCommand([file, '--out', out, ...(replaceGrades === true ? ['--replace-grades'] : [])]);
   return commandIn(spelled(`npm run grade -- decide ${args}`), language);
 }
 
-function listLines({ label, names, remedy }: AccountList): readonly string[] {
-  return [`  ${label}: ${names.join('; ')}`, ...(remedy === undefined ? [] : [`    ${remedy}.`])];
+function listLines({ label, names, remedy, rows = [] }: AccountList): readonly string[] {
+  // The rows are not indented, so that they can be pasted.
+  return [`  ${label}: ${names.join('; ')}`, ...(remedy === undefined ? [] : [`    ${remedy}.`]), ...rows];
 }
 
 /** One line per submission, then one per decision and per item that lost points, or one for their common cause. */

@@ -1,55 +1,84 @@
 /** Puts the teacher's points into a gradebook, from which every output is then made. */
 import { relative } from 'node:path';
-import { withItems, withoutDecisions } from '../../contract/decisions.ts';
-import type { Decision, Gradebook, ItemGrade, SubmissionGrade } from '../../contract/grading.ts';
-import type { DecisionRecord } from '../../contract/storedDecisions.ts';
-import type { SubmissionNames } from '../exports/submissionNames.ts';
+import { staleDecisions, withItems, withoutDecisions } from '../../contract/decisions.ts';
+import { roundedTo } from '../../contract/enteredMark.ts';
+import type { Gradebook, ItemGrade, SubmissionGrade } from '../../contract/grading.ts';
+import type { Amount, Decision, DecisionRecord } from '../../contract/storedDecisions.ts';
 import type { Decisions } from './load.ts';
-import { matchDecisions } from './match.ts';
+import { isStale, matchDecisions, type DecisionContext } from './match.ts';
+
+/** Items have hundredths. A total has more, so that `87.5/100` is entered as 87.50 even if the rubric has one point. */
+const totalDecimals = 4;
 
 /** Replaces the decisions that `book` has, so deleting a row restores Ordeal's result. `out` is the gradebook's folder. */
 export function applyDecisions(
   book: Gradebook,
   decisions: Decisions,
-  names: SubmissionNames,
+  context: DecisionContext,
   out: string,
 ): Gradebook {
-  const { applied, suspended, removed, rejected } = matchDecisions(decisions, book, names);
+  const { applied, suspended, removed, rejected, confirmations } = matchDecisions(decisions, book, context);
   const { file, separator } = decisions;
+  const questioned = new Set(rejected.flatMap(({ submissions = [] }) => submissions));
+  const submissions = book.submissions.map((earlier): SubmissionGrade => {
+    const own = applied.filter(({ submission }) => submission === earlier.name);
+    const grade = penalised(decided(withoutDecisions(earlier), own), own);
+    const isInDoubt = questioned.has(grade.name) || staleDecisions(grade).length > 0;
+    return isInDoubt ? { ...grade, needsPerson: true, isInDoubt } : grade;
+  });
   return {
     ...book,
-    submissions: book.submissions.map((grade) => decided(withoutDecisions(grade), applied)),
+    submissions,
     decisions: {
       file: relative(out, file),
       separator,
       records: [...applied, ...suspended],
       removed,
       rejected,
+      ...(confirmations.length > 0 && { confirmations }),
     },
   };
 }
 
 function decided(grade: SubmissionGrade, records: readonly DecisionRecord[]): SubmissionGrade {
-  const own = records.filter(({ submission }) => submission === grade.name);
-  if (own.length === 0) return grade;
+  if (records.length === 0) return grade;
   const items = grade.items.map((item): ItemGrade => {
-    const record = own.find((one) => one.item === item.id);
+    const record = records.find((one) => one.item === item.id);
     if (record === undefined) return item;
-    const { status, points, max } = item;
+    const points = roundedTo(2, pointsOf(record, item.max));
     return {
       ...item,
-      status: record.points === max ? 'passed' : 'failed',
-      points: record.points,
-      decision: { ...decisionOf(record, grade.hash, max), original: { status, points } },
+      status: points === item.max ? 'passed' : 'failed',
+      points,
+      decision: { ...decisionOf(record, grade), original: { status: item.status, points: item.points } },
     };
   });
-  const total = own.find(({ item }) => item === undefined);
+  const total = records.find(({ item, isPenalty }) => item === undefined && isPenalty !== true);
   if (total === undefined) return withItems(grade, items);
-  const decision = decisionOf(total, grade.hash, grade.max);
-  return { ...grade, items, score: total.points, needsPerson: false, decision };
+  const score = roundedTo(totalDecimals, pointsOf(total, grade.max));
+  return { ...grade, items, score, needsPerson: false, decision: decisionOf(total, grade) };
 }
 
-function decisionOf(record: DecisionRecord, hash: string, max: number): Decision {
+/** A penalty comes after all other decisions, and leaves at least 0. */
+function penalised(grade: SubmissionGrade, records: readonly DecisionRecord[]): SubmissionGrade {
+  const record = records.find(({ isPenalty }) => isPenalty);
+  if (record === undefined) return grade;
+  const { score: before, max } = grade;
+  const percent = record.isPercent && record.points;
+  const points = roundedTo(
+    totalDecimals,
+    percent === undefined ? pointsOf(record, max) : (before * percent) / 100,
+  );
+  const penalty = { ...decisionOf(record, grade), before, points, ...(percent !== undefined && { percent }) };
+  return { ...grade, score: roundedTo(totalDecimals, Math.max(0, before - points)), penalty };
+}
+
+/** In the rubric's points, of which the item or the submission has `max`. */
+function pointsOf({ points, outOf }: Amount, max: number): number {
+  return outOf === undefined ? points : (points * max) / outOf;
+}
+
+function decisionOf(record: DecisionRecord, grade: SubmissionGrade): Decision {
   const { reason } = record;
-  return record.hash === hash && record.max === max ? { reason } : { reason, isStale: true };
+  return isStale(record, grade) ? { reason, isStale: true } : { reason };
 }

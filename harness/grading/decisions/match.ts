@@ -1,11 +1,25 @@
-/** Finds the submission and the item that each row of decisions is about. A doubtful row is rejected, never guessed at. */
+/**
+ * Finds the submission and the item that each row of decisions is about. A doubtful row is rejected, never guessed at, and the
+ * marks that it may be about wait until it is corrected.
+ */
+import { decisionWords } from '../../../reports/grade/decisionWords.ts';
 import type { Gradebook, ItemGrade, SubmissionGrade } from '../../contract/grading.ts';
 import type { DecisionRecord, RejectedDecision } from '../../contract/storedDecisions.ts';
 import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { idOf } from '../exports/clues.ts';
-import type { SubmissionNames } from '../exports/submissionNames.ts';
+import { wordsOf } from '../exports/rowIndex.ts';
+import type { NameMatch, SubmissionNames } from '../exports/submissionNames.ts';
+import { amountText, isSameAmount, readingsOf } from './amount.ts';
 import type { Decisions } from './load.ts';
-import type { DecisionRow } from './table.ts';
+import { rewritten, type DecisionRow } from './table.ts';
+
+/** What a table is read against. */
+export interface DecisionContext {
+  readonly names: SubmissionNames;
+  /** What full marks are in a submission's rows of the class list. */
+  readonly listMaxima: (submission: string) => readonly number[];
+  readonly language: string;
+}
 
 export interface MatchedDecisions {
   readonly applied: readonly DecisionRecord[];
@@ -14,70 +28,158 @@ export interface MatchedDecisions {
   /** Earlier records that have no row any more, perhaps because the teacher has named a second table. */
   readonly removed: readonly DecisionRecord[];
   readonly rejected: readonly RejectedDecision[];
+  /** The rows that would confirm the decisions about work that has changed. */
+  readonly confirmations: readonly string[];
 }
 
-type Match = { readonly row: DecisionRow; readonly record?: DecisionRecord; readonly why?: Phrase };
+interface Match {
+  readonly row: DecisionRow;
+  readonly record?: DecisionRecord;
+  readonly why?: Phrase;
+  /** For a rejected row: the submissions that it may be about, and the rows that could replace it. */
+  readonly submissions?: readonly string[];
+  readonly replacements?: readonly string[];
+}
 
 export function matchDecisions(
-  { rows, earlier }: Pick<Decisions, 'rows' | 'earlier'>,
+  { rows, unread, earlier }: Decisions,
   book: Gradebook,
-  names: SubmissionNames,
+  context: DecisionContext,
 ): MatchedDecisions {
-  const matches = withoutConflicts(rows.map((row) => matchOf(row, book, names)));
   const known = earlier.flatMap(({ decisions }) => decisions?.records ?? []);
-  const applied = matches
-    .flatMap(({ record }) => record ?? [])
-    .map((record) => known.find((old) => isSame(old, record)) ?? aboutEarlierWork(record, earlier));
+  const fresh = withoutConflicts(rows.map((row) => matchOf(row, book, context)));
+  const present = fresh.flatMap(({ record }) => record ?? []);
+  const confirmed = (row: DecisionRow): string =>
+    rewritten(row, { reason: decisionWords(context.language).confirmed(row.reason) });
+
+  const matches = fresh.map((match): Match => {
+    if (match.record === undefined) return match;
+    const { row, record: own } = match;
+    const old = known.find((one) => isSame(one, own));
+    const record = old
+      ? withItemsDecided(old, known)
+      : withItemsDecided(aboutEarlierWork(own, earlier), present);
+    if (!precedesItemDecision(record, present)) return { row, record };
+    const why = message('decisions.total-precedes-item');
+    return { row, why, submissions: [record.submission], replacements: [confirmed(row)] };
+  });
+
+  const applied = matches.flatMap(({ record }) => record ?? []);
   const unapplied = matches.filter(({ record }) => record === undefined);
   const inactive = known.filter((old) => !applied.some((record) => hasSameSubject(old, record)));
   const hasRow = (old: DecisionRecord): boolean =>
-    unapplied.some(({ row }) => row.points === old.points && row.reason === old.reason);
+    unapplied.some(({ row }) => isSameAmount(row.amount, old) && row.reason === old.reason);
+  const rejected = [
+    ...unread.map(({ row, submission, why }) => ({
+      row,
+      why,
+      submissions: candidatesOf(context.names.find(submission)),
+    })),
+    ...unapplied.flatMap(({ row: { row }, why, ...rest }) =>
+      why === undefined ? [] : [{ row, why, ...rest }],
+    ),
+  ];
   return {
     applied,
-    suspended: inactive.filter(hasRow),
+    suspended: inactive.filter(hasRow).map((old) => withItemsDecided(old, known)),
     removed: inactive.filter((old) => !hasRow(old)),
-    rejected: matches.flatMap(({ row: { row }, why }) =>
-      why === undefined ? [] : [withCoded({ row, why })],
-    ),
+    rejected: rejected.map((one) => withCoded(one)),
+    confirmations: matches.flatMap(({ row, record }) => {
+      const grade = book.submissions.find(({ name }) => name === record?.submission);
+      return record && grade && isStale(record, grade) ? [confirmed(row)] : [];
+    }),
   };
 }
 
-function matchOf(row: DecisionRow, { submissions, shard }: Gradebook, names: SubmissionNames): Match {
-  const { submission: name, points, reason } = row;
-  const found = names.find(name);
+/** Whether the files or the maximum are no longer those for which the row was written. */
+export function isStale({ item, hash, max }: DecisionRecord, grade: SubmissionGrade): boolean {
+  const subject = grade.items.find(({ id }) => id === item) ?? grade;
+  return hash !== grade.hash || max !== subject.max;
+}
+
+function matchOf(row: DecisionRow, { submissions, shard }: Gradebook, context: DecisionContext): Match {
+  const { submission: name } = row;
+  const found = context.names.find(name);
+  const rejection = (why: Phrase): Match => ({ row, why, submissions: candidatesOf(found) });
   if (found.kind === 'several')
-    return { row, why: message('names.ambiguous', { name, names: found.candidates.join(', ') }) };
+    return rejection(message('names.ambiguous', { name, names: found.candidates.join(', ') }));
   const grade = submissions.find((one) => found.kind !== 'none' && one.name === found.submission);
   // The row may be another shard's. The merge reports it if it is nobody's.
-  if (grade === undefined)
-    return shard ? { row } : { row, why: message('decisions.no-submission', { name }) };
-  if (found.kind === 'member') return { row, why: message('decisions.member', { name, team: grade.name }) };
+  if (grade === undefined) return shard ? { row } : rejection(message('decisions.no-submission', { name }));
+  if (found.kind === 'member') return rejection(message('decisions.member', { name, team: grade.name }));
+  return matchIn(grade, row, context.listMaxima(grade.name));
+}
 
-  const item = itemNamed(row.item, grade);
-  if (item === undefined && !/^(total|\*)$/i.test(row.item)) {
+function matchIn(grade: SubmissionGrade, row: DecisionRow, listMaxima: readonly number[]): Match {
+  const { amount, reason } = row;
+  const rejection = (why: Phrase, replacements?: readonly string[]): Match => ({
+    row,
+    why,
+    submissions: [grade.name],
+    ...(replacements && { replacements }),
+  });
+
+  const subjects = subjectsNamed(row.item, grade);
+  const [subject] = subjects;
+  if (subject === undefined) {
     const ids = grade.items.map(({ id }) => id).join(', ');
-    return { row, why: message('decisions.no-item', { item: row.item, ids }) };
+    return rejection(message('decisions.no-item', { item: row.item, ids }));
   }
+  if (subjects.length > 1) {
+    const byId = subjects.flatMap((one) => (one === 'total' ? [] : rewritten(row, { item: one.id })));
+    return rejection(message('decisions.several-items', { item: row.item }), byId);
+  }
+  const item = subject === 'total' ? undefined : subject;
+  if (item && amount.isPenalty) return rejection(message('decisions.penalty-on-item'));
+
   const { max } = item ?? grade;
-  if (points > max) return { row, why: message('decisions.above-max', { points, max }) };
-  const subject = { submission: grade.name, ...(item && { item: item.id }) };
-  return { row, record: { ...subject, points, reason, hash: grade.hash, max } };
+  const scale = amount.isPercent ? 100 : amount.outOf;
+  if (scale !== undefined && amount.points > scale)
+    return rejection(message('decisions.above-scale', { points: amount.points, max: scale }));
+  if (scale === undefined && amount.points > max)
+    return rejection(message('decisions.above-max', { points: amount.points, max }));
+  const readings = item ? [] : readingsOf(amount, max, listMaxima);
+  if (readings.length > 0) {
+    const explicit = readings.map((one) => rewritten(row, { points: amountText(one, row.decimalSign) }));
+    return rejection(
+      message('decisions.which-scale', { text: amountText(amount, row.decimalSign) }),
+      explicit,
+    );
+  }
+  const { name: submission, hash } = grade;
+  return { row, record: { submission, ...(item && { item: item.id }), ...amount, reason, hash, max } };
 }
 
-/** A spreadsheet may have capitalised the id, or dropped its leading zeros. */
-function itemNamed(name: string, { items }: SubmissionGrade): ItemGrade | undefined {
+function candidatesOf(found: NameMatch): readonly string[] {
+  if (found.kind === 'none') return [];
+  return found.kind === 'several' ? found.candidates : [found.submission];
+}
+
+/** An id comes first, then the total, then a title in any language. A spreadsheet may have capitalised an id, or dropped its zeros. */
+function subjectsNamed(name: string, { items }: SubmissionGrade): readonly (ItemGrade | 'total')[] {
+  const exact = items.find(({ id }) => id === name);
+  if (exact !== undefined) return [exact];
   const alike = items.filter(({ id }) => idOf(id) === idOf(name));
-  return alike.length === 1 ? alike[0] : alike.find(({ id }) => id === name);
+  if (alike.length > 0) return alike;
+  if (/^(total|\*)$/i.test(name)) return ['total'];
+  const wanted = wordsOf(name).join(' ');
+  return items.filter(({ title }) => {
+    const titles = typeof title === 'string' ? [title] : Object.values(title);
+    return wanted !== '' && titles.some((one) => wordsOf(one).join(' ') === wanted);
+  });
 }
 
-/** Sorting a table must not change a mark, so neither of two contradicting rows wins. */
+/** Sorting a table must not change a mark, so neither of two contradicting rows wins. Two equal penalties may be one or two. */
 function withoutConflicts(matches: readonly Match[]): readonly Match[] {
   return matches.map((match) => {
     const { row, record: own } = match;
-    const rival = matches.find(
-      ({ record }) => own && record && hasSameSubject(own, record) && !isSame(own, record),
-    );
-    return rival === undefined ? match : { row, why: message('decisions.conflict', { row: rival.row.row }) };
+    if (own === undefined) return match;
+    const contradicts = (other: DecisionRecord): boolean =>
+      other !== own && hasSameSubject(own, other) && (own.isPenalty === true || !isSame(own, other));
+    const rival = matches.find(({ record }) => record && contradicts(record));
+    if (rival === undefined) return match;
+    const why = message('decisions.conflict', { row: rival.row.row });
+    return { row, why, submissions: [own.submission], replacements: [rewritten(row, {})] };
   });
 }
 
@@ -89,10 +191,34 @@ function aboutEarlierWork(record: DecisionRecord, earlier: readonly Gradebook[])
   return seen === undefined ? record : { ...record, hash: seen.hash };
 }
 
+/** Notes in a total's record, unless it says so already, which decisions about items stand `beside` it. */
+function withItemsDecided(record: DecisionRecord, beside: readonly DecisionRecord[]): DecisionRecord {
+  if (record.item !== undefined || record.isPenalty === true) return record;
+  return { ...record, itemsDecided: record.itemsDecided ?? itemsDecidedIn(beside, record.submission) };
+}
+
+/** Whether a total would silently cancel an appeal that was upheld after it. */
+function precedesItemDecision(
+  { submission, itemsDecided }: DecisionRecord,
+  present: readonly DecisionRecord[],
+): boolean {
+  return (
+    itemsDecided !== undefined &&
+    itemsDecidedIn(present, submission).some((one) => !itemsDecided.includes(one))
+  );
+}
+
+function itemsDecidedIn(records: readonly DecisionRecord[], submission: string): readonly string[] {
+  return records
+    .filter((record) => record.submission === submission && record.item !== undefined)
+    .map((record) => `${record.item}=${amountText(record, '.')}`)
+    .sort();
+}
+
 function hasSameSubject(one: DecisionRecord, other: DecisionRecord): boolean {
-  return one.submission === other.submission && one.item === other.item;
+  return one.submission === other.submission && one.item === other.item && one.isPenalty === other.isPenalty;
 }
 
 function isSame(one: DecisionRecord, other: DecisionRecord): boolean {
-  return hasSameSubject(one, other) && one.points === other.points && one.reason === other.reason;
+  return hasSameSubject(one, other) && isSameAmount(one, other) && one.reason === other.reason;
 }

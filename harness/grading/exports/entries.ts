@@ -4,7 +4,8 @@
  */
 import { createHash } from 'node:crypto';
 import { legible } from '../../../reports/data/text.ts';
-import type { NotEntered, SubmissionGrade } from '../../contract/grading.ts';
+import { onScale, type EnteredMark, type NotEntered } from '../../contract/enteredMark.ts';
+import type { SubmissionGrade } from '../../contract/grading.ts';
 import { plainText } from '../../text/spreadsheet.ts';
 import { feedbackOf } from './feedback.ts';
 import type { GradeColumns } from './gradeColumns.ts';
@@ -29,6 +30,8 @@ export interface Entry {
   readonly grade?: SubmissionGrade;
   /** With a decimal point. */
   readonly score?: string;
+  /** The same as a number, with its scale. */
+  readonly entered?: EnteredMark;
   readonly comment?: string;
   readonly notEntered: readonly NotEntered['why'][];
   readonly fingerprints: readonly string[];
@@ -55,9 +58,12 @@ export function entryFor(
   const fingerprint = (cell: string): string => fingerprintOf(row, cell, matchedRoster);
   const isSame = (column: number, text: string): boolean =>
     fingerprint(row[column] ?? '') === fingerprint(text);
-  const score = scaled(grade, columns.maximum(row));
+  const maximum = columns.maximum(row);
+  const entered = scaled(grade, maximum);
+  const score = maximum === 'rubric' ? String(grade.score) : entered?.mark.toFixed(2);
+  const waitsFor = grade.isInDoubt ? 'decision' : 'withheld';
   const obstacle = grade.needsPerson
-    ? 'withheld'
+    ? waitsFor
     : score === undefined
       ? 'scale'
       : !holdsTeachersGrade(row, matchedRoster) || isSame(columns.grade, score)
@@ -73,6 +79,7 @@ export function entryFor(
   return {
     grade,
     ...cells,
+    ...(obstacle === undefined && entered && { entered }),
     notEntered: [
       ...(obstacle === undefined ? [] : ([obstacle] as const)),
       ...(isCommentFree || comment === '' ? [] : ['comment-kept' as const]),
@@ -81,6 +88,14 @@ export function entryFor(
       .filter((cell) => cell !== '')
       .map(fingerprint),
   };
+}
+
+/** What full marks are in the rows of a submission's students, as far as the roster has a scale. */
+export function maximaOf(submission: string, { matched, columns }: MatchedRoster): readonly number[] {
+  const rows = [...matched.submissionsOf].flatMap(([row, names]) =>
+    names.includes(submission) ? [row] : [],
+  );
+  return [...new Set(rows.map(columns.maximum))].filter((maximum) => typeof maximum === 'number');
 }
 
 /** Whether the row's grade is one that a grading may not replace. */
@@ -103,9 +118,9 @@ function fingerprintOf(row: Row, cell: string, { roster, columns }: MatchedRoste
 }
 
 /** The score on the roster's scale, if that is known. */
-function scaled({ score, max }: SubmissionGrade, maximum: number | 'rubric' | undefined): string | undefined {
-  if (maximum === 'rubric') return String(score);
-  return maximum === undefined || max === 0 ? undefined : ((score * maximum) / max).toFixed(2);
+function scaled(grade: SubmissionGrade, maximum: number | 'rubric' | undefined): EnteredMark | undefined {
+  if (maximum === 'rubric') return { mark: grade.score, outOf: grade.max };
+  return maximum === undefined || grade.max === 0 ? undefined : onScale(grade, maximum);
 }
 
 /** Moodle stores a comment as HTML, and feedback quotes what the program returned. */

@@ -20,6 +20,7 @@ export function feedbackOf(grade: SubmissionGrade, language: string): string {
     .filter((item) => shown.includes(item) && item.points < item.max)
     .map((item) => `${textIn(item.title, language)}: ${itemFeedback(item, language)}`);
   return [
+    ...(grade.isInDoubt ? [decisionWords(language).provisional] : []),
     ...decisionsOf(grade, language).map((one) => `${one.title}: ${decisionText(one, language)}`),
     ...(problem === undefined ? [] : [localized(problem, language).explanation]),
     ...(problem === undefined ? lines : []),

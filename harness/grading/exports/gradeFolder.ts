@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { withheldGroups } from '../../../reports/grade/withheld.ts';
+import { orElse } from '../../base/orElse.ts';
 import { hasDecision } from '../../contract/decisions.ts';
 import { joined, message, phraseOfError } from '../../contract/messages/index.ts';
 import { schemaMessages } from '../../contract/schemas/validate.ts';
@@ -18,9 +19,10 @@ import { testVersions } from '../scoring/gradebook.ts';
 import { unequalMarks } from '../scoring/reconcile.ts';
 import type { NamedSubmission } from './clues.ts';
 import { withEarlierSentences } from './earlierSentences.ts';
-import { entryFor, type MatchedRoster } from './entries.ts';
+import { entryFor, maximaOf, type Entry, type MatchedRoster } from './entries.ts';
 import type { ColumnChoice } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
+import { markChanges } from './markChanges.ts';
 import { matchRoster } from './matchRoster.ts';
 import { writePages } from './pages.ts';
 import {
@@ -74,24 +76,31 @@ export function writeGrades(
       : applyDecisions(
           marked,
           decisions,
-          new SubmissionNames([...marked.submissions, ...classmates, ...ungraded], roster),
+          {
+            names: new SubmissionNames([...marked.submissions, ...classmates, ...ungraded], roster),
+            listMaxima: (submission) => (roster === undefined ? [] : maximaOf(submission, roster)),
+            language,
+          },
           out,
         );
   const named = {
     ...withGroups(book),
     language,
     ...(roster && { rosterFile: relative(out, roster.file) }),
-    submissions: book.submissions.map((grade) => withStudent(grade, roster)),
+    submissions: book.submissions.map(({ entered: _, ...grade }) => withStudent(grade, roster)),
   };
   const gradebook = roster === undefined ? named : withEntries(named, roster, language);
   const maxima = [...new Set(book.submissions.map(({ max }) => max))].sort((one, other) => one - other);
   if (maxima.length > 1) onProgress?.({ kind: 'maxima', maxima });
   const keptCsv = replaceCsv(out, gradesCsv(gradebook.submissions, language, roster));
+  // A merge replaces a gradebook that cannot be read.
+  const stored = orElse(() => readGradebook(out), undefined);
+  const changes = markChanges(stored, gradebook.submissions);
+  const remarks = { ...(keptCsv !== undefined && { keptCsv }), ...(changes.length > 0 && { changes }) };
   const { reconciliation } = gradebook;
-  const written =
-    keptCsv !== undefined && reconciliation
-      ? { ...gradebook, reconciliation: { ...reconciliation, keptCsv } }
-      : gradebook;
+  const written = reconciliation
+    ? { ...gradebook, reconciliation: { ...reconciliation, ...remarks } }
+    : gradebook;
   writeGradebook(out, written);
   writePages(out, written, language);
   return written;
@@ -114,6 +123,7 @@ function withGroups(book: Gradebook): Gradebook {
     unequal: _unequal,
     versions: _versions,
     keptCsv: _keptCsv,
+    changes: _changes,
     ...counts
   } = book.reconciliation;
   const groups = {
@@ -175,10 +185,18 @@ function withEntries(book: Gradebook, matchedRoster: MatchedRoster, language: st
   };
   return {
     ...book,
+    submissions: book.submissions.map((grade) => withEntered(grade, entries)),
     missing: matched.missing,
     entered: [...new Set([...(book.entered ?? []), ...entries.flatMap(({ fingerprints }) => fingerprints)])],
     ...(book.reconciliation && { reconciliation: { ...book.reconciliation, roster: students } }),
   };
+}
+
+/** The members of a team may have different scales, and then no one mark is the submission's. */
+function withEntered(grade: SubmissionGrade, entries: readonly Entry[]): SubmissionGrade {
+  const marks = entries.flatMap((entry) => (entry.grade === grade && entry.entered ? [entry.entered] : []));
+  const [entered] = marks;
+  return entered && marks.every(({ outOf }) => outOf === entered.outOf) ? { ...grade, entered } : grade;
 }
 
 /** Returns undefined if the folder has no gradebook. Throws UsageError if the gradebook is corrupt. */

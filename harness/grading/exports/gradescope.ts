@@ -6,7 +6,7 @@ import {
   type SubmissionGrade,
   type Visibility,
 } from '../../contract/grading.ts';
-import { decisionText, sumText, totalDecision } from '../../../reports/grade/decisions.ts';
+import { decisionText, sumText, totalDecisions } from '../../../reports/grade/decisions.ts';
 import { decisionWords } from '../../../reports/grade/decisionWords.ts';
 import { evidenceLine } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
@@ -40,12 +40,15 @@ export function gradescopeResults(grade: SubmissionGrade, language: string): obj
 /** Students read this at once. Gradescope hides the total while it hides an item, so no sum may appear here either. */
 function remarkOn(grade: SubmissionGrade, language: string): string {
   if (grade.problem !== undefined) return feedbackOf(grade, language);
+  if (grade.isInDoubt) return decisionWords(language).provisional;
   if (grade.needsPerson)
     return `${sumText(pendingItems(grade), language)}. ${gradeWords(language).provisional}`;
-  const total = totalDecision(grade, language);
-  if (total === undefined) return '';
-  if (grade.items.every(({ visibility }) => visibility === 'visible')) return decisionText(total, language);
-  return `${decisionWords(language).heading}: ${total.reason}`;
+  const mayShowSums = grade.items.every(({ visibility }) => visibility === 'visible');
+  return totalDecisions(grade, language)
+    .map((one) =>
+      mayShowSums ? decisionText(one, language) : `${decisionWords(language).heading}: ${one.reason}`,
+    )
+    .join('\n');
 }
 
 function testOf(item: ItemGrade, grade: SubmissionGrade, language: string): object {

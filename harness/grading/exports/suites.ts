@@ -7,7 +7,8 @@ import {
   type SubmissionGrade,
 } from '../../contract/grading.ts';
 import type { Case, CaseOutcome, Suite } from '../../../reports/ci/cases.ts';
-import { decisionText, totalDecision } from '../../../reports/grade/decisions.ts';
+import { decisionText, totalDecisions } from '../../../reports/grade/decisions.ts';
+import { decisionWords } from '../../../reports/grade/decisionWords.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { itemResult } from './feedback.ts';
 
@@ -27,12 +28,14 @@ export function suitesOf(submissions: readonly SubmissionGrade[], language: stri
   }));
 }
 
-/** The reporters have no scores, so a total that the teacher set is one more case. */
+/** The reporters have no scores, so a total that the teacher set or lowered is one more case. */
 function decidedTotal(grade: SubmissionGrade, language: string): readonly Case[] {
-  const total = totalDecision(grade, language);
-  if (total === undefined) return [];
+  const texts = totalDecisions(grade, language).map((one) => decisionText(one, language));
+  if (grade.isInDoubt)
+    return [{ name: 'total', outcome: 'skipped', seconds: 0, message: decisionWords(language).provisional }];
+  if (texts.length === 0) return [];
   const outcome = grade.score === grade.max ? 'passed' : 'failed';
-  return [{ name: 'total', outcome, seconds: 0, message: decisionText(total, language) }];
+  return [{ name: 'total', outcome, seconds: 0, message: texts.join('\n') }];
 }
 
 function caseOf(item: ItemGrade, grade: SubmissionGrade, language: string): Case {

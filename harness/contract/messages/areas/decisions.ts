@@ -27,8 +27,16 @@ export const decisionMessages = {
       `la columna "${column}" está vacía. Rellénala y separa las celdas como en el encabezado`,
   }),
   'decisions.not-points': entry<Texts<'text'>>({
-    en: ({ text }) => `"${text}" is not a number of points. Write the points earned, such as 4.5`,
-    es: ({ text }) => `"${text}" no es un número de puntos. Escribe los puntos obtenidos, por ejemplo 4,5`,
+    en: ({ text }) =>
+      `"${text}" is not a number of points. Write the rubric's points (45), a mark with its scale (4.5/5), or a penalty (-10 or -10%)`,
+    es: ({ text }) =>
+      `"${text}" no es un número de puntos. Escribe puntos de la rúbrica (45), una nota con su escala (4,5/5) o una penalización (-10 o -10%)`,
+  }),
+  'decisions.date': entry<Texts<'text'>>({
+    en: ({ text }) =>
+      `"${text}" is not a number of points. A spreadsheet turns a mark such as 4/5 into a date, so write 4.0/5 or 4 of 5`,
+    es: ({ text }) =>
+      `"${text}" no es un número de puntos. Una hoja de cálculo convierte una nota como 4/5 en una fecha, así que escribe 4,0/5 o 4 de 5`,
   }),
   'decisions.not-a-reason': entry<Texts<'text'>>({
     en: ({ text }) =>
@@ -83,16 +91,42 @@ export const decisionMessages = {
       `"${name}" está en un equipo. Escribe "${team}" para decidir sobre todo el equipo, o pon la nota individual en la lista`,
   }),
   'decisions.no-item': entry<Texts<'item' | 'ids'>>({
-    en: ({ item, ids }) => `there is no item "${item}". Write total, or one of: ${ids}`,
-    es: ({ item, ids }) => `no existe el criterio "${item}". Escribe total o uno de estos: ${ids}`,
+    en: ({ item, ids }) => `there is no item "${item}". Write total, an item's title, or one of: ${ids}`,
+    es: ({ item, ids }) =>
+      `no existe el criterio "${item}". Escribe total, el título de un criterio o uno de estos: ${ids}`,
   }),
   'decisions.above-max': entry<{ points: number; max: number }>({
     en: ({ points, max }) => `${points} is more than the rubric's maximum of ${max}`,
     es: ({ points, max }) => `${points} supera el máximo de la rúbrica, que es ${max}`,
   }),
+  'decisions.above-scale': entry<{ points: number; max: number }>({
+    en: ({ points, max }) => `${points} is more than ${max}, the top of its scale`,
+    es: ({ points, max }) => `${points} supera ${max}, el máximo de su escala`,
+  }),
+  'decisions.several-items': entry<Texts<'item'>>({
+    en: ({ item }) => `"${item}" can mean several items. Replace the row with one of these`,
+    es: ({ item }) => `"${item}" puede ser varios criterios. Sustituye la fila por una de estas`,
+  }),
+  'decisions.which-scale': entry<Texts<'text'>>({
+    en: ({ text }) =>
+      `${text} may be the rubric's points, or on another scale. Replace the row with one of these`,
+    es: ({ text }) =>
+      `${text} puede estar en puntos de la rúbrica o en otra escala. Sustituye la fila por una de estas`,
+  }),
+  'decisions.penalty-on-item': entry({
+    en: () => 'a penalty is taken from the total. Write total as the item, or the points that the item earns',
+    es: () =>
+      'una penalización se resta del total. Escribe total como criterio, o los puntos que obtiene el criterio',
+  }),
+  'decisions.total-precedes-item': entry({
+    en: () =>
+      'this total would cancel a later decision about an item. Delete it, make it a penalty such as -10%, or confirm it with this row',
+    es: () =>
+      'este total anularía una decisión posterior sobre un criterio. Bórralo, cámbialo por una penalización como -10% o confírmalo con esta fila',
+  }),
   'decisions.conflict': entry<{ row: number }>({
-    en: ({ row }) => `row ${row} decides the same thing. Keep one of them`,
-    es: ({ row }) => `la fila ${row} decide lo mismo. Conserva solo una`,
+    en: ({ row }) => `row ${row} decides the same thing. Delete that one to keep this row`,
+    es: ({ row }) => `la fila ${row} decide lo mismo. Bórrala si quieres conservar esta`,
   }),
   'names.ambiguous': entry<Texts<'name' | 'names'>>({
     en: ({ name, names }) =>

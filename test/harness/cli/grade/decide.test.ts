@@ -76,5 +76,18 @@ describe('a class with a withheld item and an appeal', () => {
     appendFileSync(at('tests.mjs'), '\n// Edited.');
     assert.match(await run(0, 'out', ...grading, '--only', 'ana munoz'), /versiones distintas/);
     assert.equal(read('out/grades.csv'), final);
+
+    const resubmitted = {
+      ...download,
+      'Luis Gómez_102_assignsubmission_file/desk.mjs': replying('{"given":[]}'),
+    };
+    writeFileSync(at('moodle.zip'), await zipOf(resubmitted));
+    const regraded = await runCommand(['grade', ...grading, '--out', at('out')]);
+    assert.match(regraded.stdout, /Luis Gómez: 6,00 de 10 \(12 de 20\) → sin nota/);
+    assert.deepEqual([regraded.code, marks()], [2, ['8,75', '']]);
+
+    appendFileSync(at('decisiones.csv'), 'Ana;total;tarde;Tarde');
+    const refused = await runCommand(['grade', 'decide', at('decisiones.csv'), '--out', at('out')]);
+    assert.match(refused.stderr, /fila 4: "tarde" no es un número de puntos/);
   });
 });

@@ -159,13 +159,17 @@ describe("the teacher's decisions", () => {
     assert.equal(exitCodeOf(write([changed], ['bo,reads,5,Still upheld'])), 0);
   });
 
-  it('change no mark if they are in doubt', () => {
+  it('are not applied if they are in doubt, and the mark waits', () => {
     const book = write(
       [bo],
       ['cy,reads,5,a', 'bo,raeds,5,a', 'bo,reads,11,a', 'bo,total,1,a', 'bo,total,2,a'],
     );
-    assert.deepEqual(book.submissions, [bo]);
-    assert.match(summary(book), /row 2 .*"cy"\n.*no item "raeds".*\n.*maximum of 10\n.*row 6.*\n.*row 5/);
+    assert.deepEqual(book.submissions, [{ ...bo, needsPerson: true, isInDoubt: true }]);
+    assert.match(read('grades.csv'), /^bo,,20,/m);
+    assert.match(
+      summary(book),
+      /row 2 .*"cy"\n.*no item "raeds".*\n.*maximum of 10\n.*row 6.*\nbo,total,1,a\n.*row 5/,
+    );
     assert.equal(exitCodeOf(book), 2);
   });
 

@@ -20,7 +20,9 @@ describe('a table of decisions', () => {
   };
   for (const [form, bytes] of Object.entries(saved))
     it(`is read with ${form}`, () => {
-      const rows = parseDecisions(textOf(bytes), 'd.csv').rows.map(({ row: _, ...cells }) => cells);
+      const rows = parseDecisions(textOf(bytes), 'd.csv').rows.map(
+        ({ submission, item, amount, reason }) => ({ submission, item, ...amount, reason }),
+      );
       assert.deepEqual(rows, [{ submission: 'Íñigo', item: 'reads', points: 4.5, reason }]);
     });
 
@@ -30,6 +32,25 @@ describe('a table of decisions', () => {
       parseDecisions(text, 'd.csv').rows.map(({ submission }) => submission),
       ['ana', 'bo'],
     );
+  });
+
+  const amountOf = (cell: string) =>
+    parseDecisions(`entrega;criterio;puntos;motivo\nana;total;${cell};Tarde`, 'd.csv').rows[0].amount;
+
+  it('has marks with their scale and penalties, as spreadsheets save them', () => {
+    for (const cell of ['4,5/5', '4.50 / 5,00', '4,5 de 5', '4.5 out of 5'])
+      assert.deepEqual(amountOf(cell), { points: 4.5, outOf: 5 });
+    for (const cell of ['4/5', '4 de 5', '4 of 5', '4 sobre 5'])
+      assert.deepEqual(amountOf(cell), { points: 4, outOf: 5 });
+    for (const cell of ['-10', '-10,00', '−10', "'-10"])
+      assert.deepEqual(amountOf(cell), { points: 10, isPenalty: true });
+    for (const cell of ['-10%', '-10,00\u00a0%', '– 10 %'])
+      assert.deepEqual(amountOf(cell), { points: 10, isPenalty: true, isPercent: true });
+  });
+
+  it('is refused where a spreadsheet has made a date of a mark', () => {
+    for (const cell of ['04-may', '5-Apr', 'Apr-05', '4 may', '04/05', '4/5/2027', '2027-04-05'])
+      assert.throws(() => amountOf(cell), /into a date, so write 4\.0\/5/);
   });
 
   it('is refused while a reason is the printed placeholder, in either language', () => {
@@ -47,7 +68,9 @@ describe('a table of decisions', () => {
       'ana,reads,,fine': /row 3: the column "points" is empty/,
       'ana,,4,fine': /row 3: the column "item" is empty/,
       'ana,reads,POINTS,REASON': /row 3: "POINTS" is not a number/,
-      'ana,reads,-2,late': /row 3: "-2" is not a number/,
+      'ana,total,10%,late': /row 3: "10%" is not a number/,
+      'ana,total,4/0,fine': /row 3: "4\/0" is not a number/,
+      'ana,total,#NAME?,late': /row 3: "#NAME\?" is not a number/,
       'ana,reads,04-may,fine': /row 3: "04-may" is not a number/,
       'ana,reads,4,"fine\nbo,reads,4,fine': /row 3: a cell starts with a quote/,
     };

@@ -1,0 +1,46 @@
+/** Finds the marks that a command has changed, so that none changes unnoticed. */
+import { withoutDecisions } from '../../contract/decisions.ts';
+import { onScale, type FinalScore, type MarkChange } from '../../contract/enteredMark.ts';
+import type { Gradebook, SubmissionGrade } from '../../contract/grading.ts';
+
+/** A submission that is not in the `stored` gradebook is compared with Ordeal's own result. */
+export function markChanges(
+  stored: Gradebook | undefined,
+  grades: readonly SubmissionGrade[],
+): readonly MarkChange[] {
+  const earlier = stored?.submissions.map((grade) => asEntered(grade, stored)) ?? [];
+  return grades.flatMap((grade) => {
+    const before = finalScoreOf(earlier.find(({ name }) => name === grade.name) ?? undecided(grade));
+    const after = finalScoreOf(grade);
+    if (isSame(before, after)) return [];
+    return [{ submission: grade.name, ...(before && { before }), ...(after && { after }) }];
+  });
+}
+
+/** A gradebook without a language is of a release that did not store what it entered, and that rounded with `toFixed`. */
+function asEntered(grade: SubmissionGrade, { language, reconciliation }: Gradebook): SubmissionGrade {
+  const { scale, notEntered = [] } = reconciliation?.roster ?? {};
+  const [outOf, other] = scale?.maxima ?? [];
+  const { student, score, max } = grade;
+  if (language !== undefined || outOf === undefined || other !== undefined || max === 0) return grade;
+  if (student === undefined || notEntered.some((one) => student.includes(one.student))) return grade;
+  return { ...grade, entered: { mark: Number(((score * outOf) / max).toFixed(2)), outOf } };
+}
+
+function undecided(grade: SubmissionGrade): SubmissionGrade {
+  const own = withoutDecisions(grade);
+  if (grade.entered === undefined || own.score === grade.score) return own;
+  return { ...own, entered: onScale(own, grade.entered.outOf) };
+}
+
+function finalScoreOf({ needsPerson, score, max, entered }: SubmissionGrade): FinalScore | undefined {
+  return needsPerson ? undefined : { score, max, ...(entered && { entered }) };
+}
+
+/** A class list that only one side has changes no mark. */
+function isSame(before: FinalScore | undefined, after: FinalScore | undefined): boolean {
+  if (before === undefined || after === undefined) return before === after;
+  if (before.score !== after.score || before.max !== after.max) return false;
+  if (before.entered === undefined || after.entered === undefined) return true;
+  return before.entered.mark === after.entered.mark && before.entered.outOf === after.entered.outOf;
+}
