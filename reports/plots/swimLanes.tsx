@@ -26,7 +26,7 @@ import { Dependencies } from './dependencies.tsx';
 import { laneWords } from './laneWords.ts';
 
 const leftMargin = 112;
-const drawingWidthMin = 1020;
+const drawingWidthMin = 960;
 const barWidthMin = 18;
 /** Keeps the arrows of a cycle apart. */
 const cycleBarWidthMin = 150;
