@@ -6,7 +6,8 @@ import { UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { perNodeConcurrency } from '../contract/runOptions.ts';
 import { cutOffWarnings } from '../faults/scheduleLength.ts';
-import { revisionNotes, withNewestUnlessSeeded } from './trials/profileName.ts';
+import { maelstromProfile } from './trials/maelstromProfile.ts';
+import { parseProfile, revisionNotes, withNewestUnlessSeeded } from './trials/profileName.ts';
 import { seedTrafficOf, Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { profileOf } from './trials/trialPlan.ts';
@@ -96,6 +97,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };
   for (const note of revisionNotes(options)) options.onNote?.(note);
   let hasWarned = false;
+  if (leavesUndecided(options)) options.onWarning?.(message('thresholds-not-decided'));
   const measured = describesRun(options) && options.profile === undefined && { measuredSeed: all.first };
   return Workers.use({ ...withNewestUnlessSeeded(options), ...measured }, signal, async (workers) => {
     const { assumptions = [] } = workers.campaign.target;
@@ -103,6 +105,12 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
     hasWarned = true;
     return withCaveat(await runCampaign(workers, all, options), workers.fallback);
   });
+}
+
+/** Whether a challenge or a threshold was given together with a profile that does not decide it. */
+function leavesUndecided({ challenge, failIf, profile }: SimOptions): boolean {
+  const { name = maelstromProfile.name } = parseProfile(profile);
+  return (challenge ?? failIf) !== undefined && name !== maelstromProfile.name;
 }
 
 async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions): Promise<SimResult> {

@@ -11,6 +11,7 @@ import { simulate } from '../../../harness/campaign/simulate.ts';
 import { planTrial, type TrialPlan } from '../../../harness/campaign/trials/trialPlan.ts';
 import { campaignJson, campaignSummary } from '../../../harness/cli/sim/summary.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
+import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import { planTest } from '../../../harness/engine/planTest.ts';
 import { challenges, unmetSettings } from '../../../harness/targets/maelstrom/challenges.ts';
 import { runCommand } from '../../command.ts';
@@ -92,6 +93,14 @@ describe('a Maelstrom program in virtual time', function () {
     }
     const { traffic, hash } = mergeShards(shards);
     assert.deepEqual([traffic, hash], [whole.traffic, whole.hash]);
+  });
+
+  it('warns that another profile does not decide the challenge', async () => {
+    const warnings: string[] = [];
+    const options = { maelstrom, challenge: '3b', profile: 'swarm', seeds: 1, timeLimit: 1 };
+    const { traffic } = await simulate({ ...options, seed: 1, onWarning: (one) => warnings.push(inEnglish(one)) });
+    assert.equal(traffic, undefined);
+    assert.match(warnings.join(), /To decide the challenge .* omit --profile/);
   });
 
   it('fails a challenge, with a scenario that replays', async () => {

@@ -86,6 +86,10 @@ export const measureMessages = {
     es: ({ percent }) =>
       `la máquina estuvo ocupada (${percent} % de su tiempo de procesador), lo que puede explicar el umbral incumplido. Ejecuta el mismo comando con sim en vez de jepsen: sus cifras no dependen de la máquina`,
   }),
+  'thresholds-not-decided': entry({
+    en: () => 'this profile only searches for bugs. To decide the challenge or --fail-if, omit --profile',
+    es: () => 'este perfil solo busca errores. Para decidir el reto o --fail-if, omite --profile',
+  }),
   'threshold-missed': entry<Texts<'name' | 'value' | 'wanted'>>({
     en: ({ name, value, wanted }) => `${name} is ${value}; required: ${wanted}`,
     es: ({ name, value, wanted }) => `${name} es ${value}; se exige: ${wanted}`,
