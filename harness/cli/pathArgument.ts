@@ -48,7 +48,9 @@ function rejectPastedDashes(command: Command): void {
   const ownWords = rawArgs.includes('--') ? rawArgs.slice(0, rawArgs.indexOf('--')) : rawArgs;
   for (const word of command.args) {
     const name = /^[\p{Dash}\u00ad]+(\p{L}.*)/u.exec(word)?.[1];
-    if (name === undefined || !ownWords.includes(word) || existsSync(word)) continue;
+    // A flag of ours may be one of the program's too.
+    const isTyped = /^[\w=-]+$/.test(word);
+    if (name === undefined || isTyped || !ownWords.includes(word) || existsSync(word)) continue;
     const flag = name.length === 1 ? `-${name}` : `--${name.replaceAll(/\p{Dash}/gu, '-')}`;
     throw new UsageError(message('cli.pasted-dash', { word, flag }));
   }

@@ -24,6 +24,7 @@ describe("a command's arguments", () => {
     [program]: { submission: program },
     [`${program}/submission.json`]: { submission: `${program}/submission.json` },
     [ownTest]: { system: ownTest },
+    [`${broadcast} --seed 1 -- --seed`]: { submission: broadcast, seed: 1, args: ['--seed'] },
     [`${broadcast} -- -v`]: { submission: broadcast, args: ['-v'] },
     [`${broadcast} -- \u2013v`]: { submission: broadcast, args: ['\u2013v'] },
     [`${broadcast}/broadcast.py --challenge 3a`]: { maelstrom: `${broadcast}/broadcast.py`, challenge: '3a' },

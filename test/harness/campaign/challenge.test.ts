@@ -98,7 +98,11 @@ describe('a Maelstrom program in virtual time', function () {
   it('warns that another profile does not decide the challenge', async () => {
     const warnings: string[] = [];
     const options = { maelstrom, challenge: '3b', profile: 'swarm', seeds: 1, timeLimit: 1 };
-    const { traffic } = await simulate({ ...options, seed: 1, onWarning: (one) => warnings.push(inEnglish(one)) });
+    const { traffic } = await simulate({
+      ...options,
+      seed: 1,
+      onWarning: (one) => warnings.push(inEnglish(one)),
+    });
     assert.equal(traffic, undefined);
     assert.match(warnings.join(), /To decide the challenge .* omit --profile/);
   });
