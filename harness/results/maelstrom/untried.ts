@@ -18,9 +18,9 @@ const withTwoClients = new Set(['kafka', 'rw-register']);
 
 export function untriedWarnings(results: Results, run: FailedRun): readonly Phrase[] {
   const check = untriedCheck(results, run);
-  const isChallenge = run.config.maelstrom?.challenge !== undefined;
-  const reasons = check === undefined ? (isChallenge ? harderConditions(results, run) : []) : [check];
-  return reasons.map((why) => message('maelstrom.untried', { why }));
+  if (check !== undefined) return [message('maelstrom.untried', { why: check })];
+  if (run.config.maelstrom?.challenge === undefined) return [];
+  return harderConditions(results, run).map((why) => message('maelstrom.harder', { why }));
 }
 
 /** Set if every violation was found by a check that Maelstrom lacks. */
@@ -35,6 +35,7 @@ function untriedCheck(results: Results, { finalReads }: FailedRun): Phrase | und
   return undefined;
 }
 
+/** Nothing shows whether the failure depends on them. */
 function harderConditions({ faults }: Results, { config, history }: FailedRun): readonly Phrase[] {
   const others = Object.keys(faults).filter((name) => name !== 'partition' && faults[name]!.injected > 0);
   const perNode = withTwoClients.has(config.workload) ? 2 : 1;

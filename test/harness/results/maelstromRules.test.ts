@@ -145,6 +145,18 @@ describe("Maelstrom's rule for final reads", () => {
   });
 });
 
+describe('a failed challenge', () => {
+  it('says so if a node had more requests at a time than under Maelstrom', async () => {
+    const inTurn = historyOf(undefined, [
+      { f: 'echo', input: 'a', output: 'b' },
+      { f: 'echo', input: 'b' },
+    ]);
+    const atOnce = [0, 2, 1, 3].map((from, index) => ({ ...inTurn[from]!, index, timeNs: index }));
+    assert.match(warningsOf(await judged({ challenge: '1' }, atOnce)), /up to 2 requests.*--concurrency 1n/);
+    assert.doesNotMatch(warningsOf(await judged({ challenge: '1' }, inTurn)), /--concurrency/);
+  });
+});
+
 describe('the committed offsets of a Maelstrom log', () => {
   const offsets = [0, 1, 2, 3, 4, 5, 6];
   const log = (listed: (offset: number) => Json): Promise<Results> => {

@@ -94,9 +94,13 @@ export const maelstromMessages = {
     es: () =>
       'solo comprueba que las lecturas finales tengan todas las actualizaciones confirmadas, y las tenían',
   }),
+  'maelstrom.harder': entry<Texts<'why'>>({
+    en: ({ why }) => `this run tried more than Maelstrom does: ${why}`,
+    es: ({ why }) => `esta ejecución probó más que Maelstrom: ${why}`,
+  }),
   'maelstrom.untried-faults': entry<Texts<'faults'>>({
-    en: ({ faults }) => `this run had faults that no challenge has (${faults})`,
-    es: ({ faults }) => `esta ejecución tuvo fallos que ningún reto tiene (${faults})`,
+    en: ({ faults }) => `it had faults that no challenge has (${faults})`,
+    es: ({ faults }) => `tuvo fallos que ningún reto tiene (${faults})`,
   }),
   'maelstrom.untried-clients': entry<Texts<'most' | 'perNode'>>({
     en: ({ most, perNode }) =>
