@@ -152,8 +152,10 @@ export interface GradedTrial extends Coded {
   readonly brokenPromise?: Pick<ItemPromise, 'rule' | 'item'>;
   /** For a search that failed: the seed of that run. */
   readonly seed?: number;
-  /** For a search in which a node crashed by itself: the error. */
+  /** For a search in which a node crashed by itself or hung: the error. */
   readonly crashOutput?: string;
+  /** That node only reached the simulator's limit on CPU time or memory, and might have gone on. */
+  readonly isAtLimit?: true;
   /** A step failed that only prepares its directed test. This is the test that asks for such steps. */
   readonly failedStepOf?: string;
   /** What was wrong in the history of a directed test. If the outcome is `held`, this item does not ask about that. */
@@ -307,6 +309,8 @@ export interface SubmissionGrade {
   readonly student?: string;
   /** Who handed it in, according to Gradescope's export. */
   readonly submitters?: readonly Submitter[];
+  /** If it was assembled from single files of a Moodle download: how their names start, as in `Ana Ruiz_101`. */
+  readonly moodlePrefix?: string;
   /** SHA-256 of its files. */
   readonly hash: string;
   readonly rubric: RubricName;
@@ -419,6 +423,8 @@ export interface Reconciliation {
   readonly keptCsv?: string;
   /** The marks that this command changed. Absent if there are none. */
   readonly changes?: readonly MarkChange[];
+  /** In a class from Moodle, the submissions whose reports its archive lacks. Absent if there are none. */
+  readonly notReturned?: readonly string[];
   readonly roster?: {
     readonly students: number;
     readonly matched: number;

@@ -135,6 +135,8 @@ export interface Machine extends Launch {
   readonly revision?: number | undefined;
   /** Printing takes no virtual time and no random number. */
   readonly hasFreeOutput?: boolean | undefined;
+  /** The CPU time for one step, if it is not that of `guestLimits`. */
+  readonly stepCpuMs?: number | undefined;
   /** Set if all nodes have one working directory. They get the same object, and the next run another. */
   readonly sharedFolder?: object | undefined;
   /** 1 for the node's first start in this run. */

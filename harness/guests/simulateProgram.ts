@@ -206,9 +206,10 @@ function ownFilesOf({ folder, isFolderGuessed }: VirtualProgram, nodes: readonly
 function partsOf(
   node: NodeId,
   simulation: Simulation,
-  { run, personality: { slowSyncs }, prng, debugged }: ProgramSetup,
-): Pick<ProcessSetup, 'prng' | 'slowDisk' | 'debugged'> {
+  { run, personality: { slowSyncs }, prng, debugged, stepCpuMs }: ProgramSetup,
+): Pick<ProcessSetup, 'prng' | 'slowDisk' | 'debugged' | 'stepCpuMs'> {
   return {
+    stepCpuMs,
     debugged: debugged?.node === node ? debugged : undefined,
     prng: prng.fork(node),
     slowDisk:

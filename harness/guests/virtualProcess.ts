@@ -31,7 +31,14 @@ export interface ProcessSetup
     Launch,
     Pick<
       Machine,
-      'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'revision' | 'hasFreeOutput' | 'sharedFolder'
+      | 'env'
+      | 'workingDirectory'
+      | 'preempts'
+      | 'losesPower'
+      | 'revision'
+      | 'hasFreeOutput'
+      | 'sharedFolder'
+      | 'stepCpuMs'
     > {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
@@ -366,6 +373,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       losesPower: this.setup.losesPower,
       revision: this.setup.revision,
       hasFreeOutput: this.setup.hasFreeOutput,
+      stepCpuMs: this.setup.stepCpuMs,
       sharedFolder: this.setup.sharedFolder,
       hasEndlessInput: transport.stdout !== undefined,
       pid: 1000 * incarnation + Number(node.slice(1)),

@@ -37,9 +37,10 @@ export const testProcess = 'n-1' as NodeId;
 export class Watchdog {
   /**
    * The number of the current step, 0 outside guests; the number of the node that ran last; the KiB in use before the run; 1 if
-   * the step runs in another process; 1 once the line of a test function has been written; and 1 while a host waits for its worker.
+   * the step runs in another process; 1 once the line of a test function has been written; 1 while a host waits for its worker;
+   * and the milliseconds of CPU time that a step may take.
    */
-  private readonly shared = new Int32Array(new SharedArrayBuffer(24));
+  private readonly shared = new Int32Array(new SharedArrayBuffer(28));
   private steps = 0;
   private place: (() => string) | undefined;
 
@@ -55,11 +56,13 @@ export class Watchdog {
       value: writePlace,
       configurable: true,
     });
+    this.shared[6] = guestLimits.stepCpuMs;
     const workerData = { shared: this.shared, limits: guestLimits, descriptor };
     new Worker(projectFile('harness/guests/watchdogThread.js'), { workerData, execArgv: [] }).unref();
   }
 
-  startRun(): void {
+  startRun(stepCpuMs: number = guestLimits.stepCpuMs): void {
+    this.shared[6] = stepCpuMs;
     this.shared[2] = process.memoryUsage.rss() / 1024;
   }
 

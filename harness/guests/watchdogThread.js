@@ -38,7 +38,7 @@ setInterval(() => {
   const isRemote = Atomics.load(shared, 3) === 1;
   if (step === 0 || step !== seen.step) seen = { step, cpuMs: cpuMs(), ticks: 0, grownBytes };
   else if (
-    (!isRemote && cpuMs() - seen.cpuMs > limits.stepCpuMs) ||
+    (!isRemote && cpuMs() - seen.cpuMs > Atomics.load(shared, 6)) ||
     (Atomics.load(shared, 5) === 0 && ++seen.ticks * intervalMs > limits.stepWallMs)
   )
     killProcess(grownBytes - seen.grownBytes > limits.stepBytes ? 'out-of-memory' : 'endless-loop');

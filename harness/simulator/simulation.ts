@@ -40,6 +40,8 @@ export interface RunSetup {
   readonly callLimit?: CallLimit | undefined;
   /** The run is abandoned after this many messages beyond the allowance of ../guests/storm.ts. By default, never. */
   readonly excessMessagesMax?: number | undefined;
+  /** The CPU time for one step of a Python or JavaScript node, in place of that in ../guests/watchdog.ts. */
+  readonly stepCpuMs?: number | undefined;
   /** For the run of a test function. It is called once the cluster exists. */
   readonly hostFunction?: ((simulation: Simulation) => FunctionPort | undefined) | undefined;
   /** Gets the time on the run's clock before each event. It must not change the run. */

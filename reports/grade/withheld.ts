@@ -179,12 +179,12 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
   },
   crash: {
     because: () => ({
-      en: 'a node crashed in a generated run',
-      es: 'un nodo se cayó en una ejecución generada',
+      en: 'a node crashed or seemed to hang in a generated run',
+      es: 'un nodo se cayó o pareció colgarse en una ejecución generada',
     }),
     remedy: {
-      en: 'The report has a command that repeats the crash. Decide whether the program is at fault',
-      es: 'El informe incluye un comando que repite la caída. Decide si el fallo es del programa',
+      en: 'The report has a command that repeats the run. Decide whether the program is at fault',
+      es: 'El informe incluye un comando que repite la ejecución. Decide si el fallo es del programa',
     },
   },
   storm: {

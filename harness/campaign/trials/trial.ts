@@ -161,6 +161,7 @@ export function runSetupOf(plan: SimPlan, run: PlannedRun = runnerOf(plan)): Run
     limitMs: deadlineMsOf(plan) + run.followUpsMs,
     callLimit: plan.callLimit,
     excessMessagesMax: plan.excessMessagesMax,
+    stepCpuMs: plan.stepCpuMs,
   };
 }
 

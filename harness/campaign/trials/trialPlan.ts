@@ -71,6 +71,7 @@ export interface SimPlan<Model extends System = System> extends Plan<Model> {
   readonly flaw?: HostFlaw;
   readonly callLimit?: CallLimit | undefined;
   readonly excessMessagesMax?: number | undefined;
+  readonly stepCpuMs?: number | undefined;
   /** Set if a person's moves drive the run, instead of the workload and the schedule. */
   readonly session?: Session;
 }

@@ -1,4 +1,4 @@
-/** What it means that a node has crashed by itself in a generated run. */
+/** What it means that a node has crashed by itself or hung in a generated run. */
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
@@ -11,7 +11,7 @@ export function searchCrashOf(
   crash: InternalFailure,
   promises: readonly ItemPromise[],
   history: readonly Op[],
-): Pick<GradedTrial, 'outcome' | 'why' | 'crashOutput' | 'brokenPromise'> {
+): Pick<GradedTrial, 'outcome' | 'why' | 'crashOutput' | 'brokenPromise' | 'isAtLimit'> {
   const faults = faultEventsIn(history).flatMap((event) => (event.kind === 'start' ? [event.fault] : []));
   const hasHappened = (name: SearchFault): boolean => faults.includes(name);
   const broken = promises.find(
@@ -19,8 +19,11 @@ export function searchCrashOf(
       rule === 'answered' && (after?.some(hasHappened) ?? true) && !unless.some(hasHappened),
   );
   const explanation = phraseOf(crash, crash.explanation);
-  const crashOutput = quotationsIn(explanation);
-  if (broken === undefined) return { outcome: 'undecided', why: inEveryLanguage(explanation), crashOutput };
+  const ending = {
+    crashOutput: quotationsIn(explanation),
+    ...(crash.kind !== 'crash' && { isAtLimit: true as const }),
+  };
+  if (broken === undefined) return { outcome: 'undecided', why: inEveryLanguage(explanation), ...ending };
   const why = inEveryLanguage(message('promise.broken-by-crash', { explanation }));
-  return { outcome: 'violated', why, crashOutput, brokenPromise: { rule: broken.rule, item: broken.item } };
+  return { outcome: 'violated', why, ...ending, brokenPromise: { rule: broken.rule, item: broken.item } };
 }

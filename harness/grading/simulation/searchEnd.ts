@@ -13,7 +13,7 @@ export type SearchEnd =
   | { readonly kind: 'held' }
   /** By the last run. */
   | { readonly kind: 'broken'; readonly rule: string }
-  /** A node crashed in the run with this index, and no run broke a promise. */
+  /** A node crashed or hung in the run with this index, and no run broke a promise. */
   | { readonly kind: 'crashed'; readonly at: number }
   | { readonly kind: 'cut-short'; readonly why: Phrase };
 

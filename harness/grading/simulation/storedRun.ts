@@ -21,6 +21,8 @@ const shrinkBudget = { attempts: 400, steps: 250_000, patience: 12 };
 const searchBudget = { attempts: 250, steps: 250_000, patience: 60 };
 /** Of a directed test: without any other key, and then without either half of them. */
 const testAttempts = 3;
+/** A step counts as endless once it has computed for this many times the search's wait for a response. */
+const hangFactor = 2;
 const noShrinking = { attempts: 0, steps: 0 };
 
 interface StoredRun {
@@ -38,7 +40,9 @@ export function limitedBy({ callLimit }: SimTask, subject: SimSubject): SimSubje
 }
 
 export async function runToStore(subject: SimSubject, task: SimTask): Promise<StoredRun> {
-  return (await recordWhole(subject, task)) ?? shrinkAndRecord(subject, task);
+  const stored = (await recordWhole(subject, task)) ?? (await shrinkAndRecord(subject, task));
+  const { isAtLimit, ...finding } = stored.finding;
+  return isAtLimit && (await hangs(limitedBy(task, subject), finding)) ? { ...stored, finding } : stored;
 }
 
 /** A test is its own scenario, so one run both confirms it and, unless it can be shrunk, records it. Undefined if that is not enough. */
@@ -69,12 +73,31 @@ async function shrinkAndRecord(subject: SimSubject, task: SimTask): Promise<Stor
   const isSearch = finding.brokenPromise !== undefined;
   const usualBudget = isSearch ? searchBudget : shrinkBudget;
   const hasFailed = finding.outcome === 'violated' || finding.trial.kind === stallKind;
-  const budget = hasFailed && task.skipsShrinking !== true ? usualBudget : noShrinking;
+  // Each attempt to shrink a hang would take seconds.
+  const isShrunk = hasFailed && task.skipsShrinking !== true && finding.isAtLimit !== true;
+  const budget = isShrunk ? usualBudget : noShrinking;
   const isStorm = finding.storm !== undefined;
   const scenario = isCutShort(finding)
     ? await shrinkSeed(subject, task.seed, budget)
     : await shrinkRun(isSearch || isStorm ? limited : subject, recorded, simulated, budget);
   return { finding, run: await record(isStorm ? limited : subject, scenario, gradingLimits) };
+}
+
+/**
+ * Whether a step that reached the limit on CPU time is endless. A long computation reaches it too, on a slow machine. So the run is
+ * repeated with much more time than the search waits for any response, and has to stop at the same step.
+ */
+async function hangs(subject: SimSubject, { trial, brokenPromise }: StoredRun['finding']): Promise<boolean> {
+  // Without a broken promise, the item is withheld in any case.
+  if (trial.kind !== 'endless-loop' || brokenPromise === undefined) return false;
+  const { plan } = recordSeed(subject.campaign, trial.seed);
+  const { patience } = plan.config.submission!.manifest.statement!;
+  try {
+    return (await subject.simulate({ ...plan, stepCpuMs: hangFactor * patience * 1000 })).hash === trial.hash;
+  } catch {
+    // On a busy machine, a limit on real time may come first.
+    return false;
+  }
 }
 
 /** Whether only a run without the limit shows the whole seed. A storm must never run without it. */

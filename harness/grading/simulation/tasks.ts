@@ -10,6 +10,7 @@ import type { WorkerPool } from '../../engine/workerPool.ts';
 import type { CallLimit, Simulated } from '../../simulator/simulation.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
 import {
+  fatalFailures,
   paceEvidence,
   promiseEvidence,
   simulatedOutcomeOf,
@@ -52,6 +53,7 @@ export interface SimFinding
       | 'meetsOwnChecks'
       | 'brokenPromise'
       | 'crashOutput'
+      | 'isAtLimit'
       | 'failedStepOf'
       | 'disturbances'
     > {
@@ -74,7 +76,9 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
   const { internalFailure } = results;
   const kill = killBehind(internalFailure);
   const outcome =
-    plan.config.test === searchName && internalFailure?.kind === 'crash'
+    plan.config.test === searchName &&
+    internalFailure !== undefined &&
+    fatalFailures.includes(internalFailure.kind)
       ? searchCrashOf(
           internalFailure,
           plan.config.submission!.manifest.statement!.promises,

@@ -45,7 +45,7 @@ const timingAnomalies: readonly string[] = [
   assertionKind,
 ];
 /** Failures that end a simulated run, but not a real one. */
-const fatalFailures: readonly string[] = ['crash', 'endless-loop', 'out-of-memory'];
+export const fatalFailures: readonly string[] = ['crash', 'endless-loop', 'out-of-memory'];
 
 /** The grader's observations of a run, in addition to its results. */
 export interface Observations {

@@ -8,7 +8,7 @@ import {
   type Text,
   type TrialOutcome,
 } from '../../contract/grading.ts';
-import { message, withCoded } from '../../contract/messages/index.ts';
+import { message, messagesIn, withCoded } from '../../contract/messages/index.ts';
 import { phraseOf } from '../../contract/messages/message.ts';
 import { searchName } from '../../contract/statement.ts';
 import { directedTestNamed } from '../../directed/index.ts';
@@ -139,12 +139,15 @@ async function runSearch(
     ];
   const why = 'whyNot' in result ? result.whyNot : phraseOf(result, textIn(result.why ?? '', 'en'));
   const whyNotSimulated = message('promise.cut-short', { why });
+  // The simulator refuses a compiled program at its limit on CPU time, so there is no run to confirm.
+  const isAtLimit = messagesIn(why).some(({ code }) => code === 'computes-without-calls');
   return [
     withCoded({
       name: trial.name,
       outcome: 'undecided',
       runtime: 'sim',
       whyNotSimulated,
+      ...(isAtLimit && { crashOutput: '', isAtLimit }),
       repeat: result.repeat,
       seconds: 0,
     }),

@@ -100,7 +100,7 @@ export class HostedNode {
   /** Returns whether the guest wants to know when stdin ends. */
   private create(facts: MachineFacts): boolean {
     const kept = facts.hasNewDisk ? undefined : this.latest?.files;
-    if (facts.incarnation === 1) this.parts.watchdog?.startRun();
+    if (facts.incarnation === 1) this.parts.watchdog?.startRun(facts.stepCpuMs);
     const files = kept ?? new VirtualFiles(facts.workingDirectory, scratchDirectories);
     const incarnation: Incarnation = { facts, files, timers: new Map(), isAlive: true };
     this.latest = incarnation;

@@ -175,6 +175,7 @@ function factsOf(machine: Machine): MachineFacts {
     subfolder: machine.subfolder,
     revision: machine.revision,
     hasFreeOutput: machine.hasFreeOutput,
+    stepCpuMs: machine.stepCpuMs,
     hasNewDisk: machine.hasNewDisk,
     ...{ preempts, losesPower, tracesLines, hasEndlessInput },
     hasSlowSyncs: machine.syncDelayUs !== undefined,

@@ -49,6 +49,8 @@ export interface LifeSettings {
   readonly hasFreeOutput: boolean;
   readonly tracesLines: boolean;
   readonly isDebugged: boolean;
+  /** In place of the server's limit. */
+  readonly stepCpuSeconds: number | null;
   readonly isRead: Readonly<Record<OutputStream, boolean>>;
   readonly hasMessagesOnStdout: boolean;
   /** The node's copy of the program's folder. */

@@ -81,6 +81,7 @@ export class PythonGuest implements Guest {
       slowsRetries: applies('slow-retries', machine.revision),
       tracesLines: machine.tracesLines,
       isDebugged: pdb !== undefined,
+      stepCpuSeconds: machine.stepCpuMs === undefined ? null : machine.stepCpuMs / 1000,
       isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
       hasMessagesOnStdout: machine.hasEndlessInput,
       folder: paths.folder,

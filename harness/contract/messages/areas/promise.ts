@@ -242,18 +242,25 @@ export const promiseMessages = {
     es: ({ explanation }) => `Este criterio exige que los nodos sigan respondiendo, pero ${explanation}`,
   }),
   'promise.node-crashed': entry({
-    en: () => 'a node crashed in a generated run',
-    es: () => 'un nodo se cayó en una ejecución generada',
+    en: () => 'a node crashed or hung in a generated run',
+    es: () => 'un nodo se cayó o se colgó en una ejecución generada',
   }),
   'promise.unpromised-crash': entry({
-    en: () => 'a node crashed in a generated run, and no item promises that it responds there',
-    es: () => 'un nodo se cayó en una ejecución generada, y ningún criterio promete que responda en ella',
+    en: () => 'a node crashed or hung in a generated run, and no item promises that it responds there',
+    es: () =>
+      'un nodo se cayó o se colgó en una ejecución generada, y ningún criterio promete que responda en ella',
   }),
   'promise.doubtful-crash': entry({
     en: () =>
-      'a node crashed in a generated run. The simulator may be the cause, since another test passed only on real processes',
+      'a node crashed or hung in a generated run. The simulator may be the cause, since another test passed only on real processes',
     es: () =>
-      'un nodo se cayó en una ejecución generada. La causa puede ser el simulador, pues otra prueba solo se superó con procesos reales',
+      'un nodo se cayó o se colgó en una ejecución generada. La causa puede ser el simulador, pues otra prueba solo se superó con procesos reales',
+  }),
+  'promise.node-at-limit': entry({
+    en: () =>
+      "a node reached the simulator's limit on CPU time or memory in a generated run. It may hang there, or only need more",
+    es: () =>
+      'un nodo alcanzó el límite de tiempo de CPU o de memoria del simulador en una ejecución generada. Puede que se cuelgue, o que solo necesite más',
   }),
   'promise.cut-short': entry<Texts<'why'>>({
     en: ({ why }) => `the search was not completed: ${why}`,

@@ -40,6 +40,8 @@ def live() -> NoReturn:
 
 
 def _set_up(settings: LifeSettings, file_settings: Any) -> None:
+    if settings["stepCpuSeconds"] is not None:
+        watchdog.allow_cpu_seconds(settings["stepCpuSeconds"])
     if settings["isDebugged"]:
         _start_debugger()
     os.environ.clear()

@@ -35,6 +35,7 @@ class LifeSettings(TypedDict):
     hasFreeOutput: bool
     tracesLines: bool
     isDebugged: bool
+    stepCpuSeconds: float | None
     isRead: dict[str, bool]
     hasMessagesOnStdout: bool
     folder: str

@@ -80,6 +80,12 @@ def show_step(step: int) -> int:
     return before
 
 
+def allow_cpu_seconds(seconds: float) -> None:
+    """Raises the limit on each step of this life, including the first, which is running."""
+    _limits["stepCpuSeconds"] = seconds
+    setitimer(ITIMER_PROF, _limits["startCpuSeconds"] + seconds)
+
+
 def allow_debugger() -> None:
     """From now on, a step may block for any time."""
     global _is_debugged

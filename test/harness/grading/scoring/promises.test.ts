@@ -102,6 +102,16 @@ describe('marking with a search', () => {
       { broken: ['small/answered'], facts: crash },
       '0 20 28',
     ],
+    [
+      "withholds the item of a node that only reached the simulator's limit",
+      { broken: ['small/answered'], facts: { ...crash, isAtLimit: true } },
+      '? 20 28',
+    ],
+    [
+      'withholds the most costly item if a compiled program reached that limit',
+      { facts: { ...cutShort, crashOutput: '', isAtLimit: true } },
+      '8 20 ?',
+    ],
     ['charges no crash if that item is lost', { tests: { small: fails }, facts: crash }, '0 20 28'],
     [
       'withholds the most costly item if no item promises them',
@@ -209,6 +219,13 @@ describe('a crash in a generated run', () => {
       'c',
     );
   });
+
+  it("is in doubt at the simulator's limits", () => {
+    const atLimit = ['crash', 'endless-loop', 'out-of-memory'].map(
+      (kind) => searchCrashOf({ kind, node: 'n1', timeNs: 0, explanation: '' }, [], []).isAtLimit,
+    );
+    assert.deepEqual(atLimit, [undefined, true, true]);
+  });
 });
 
 describe('a search', () => {
@@ -234,7 +251,7 @@ describe('a search', () => {
     ['does not hold without any evidence', [vacuous, vacuous], 'cut-short'],
     ['does not hold with evidence from less than half', [vacuous, vacuous, {}], 'cut-short'],
     ['does not hold after a crash', [crashed, {}], 'crashed'],
-    ['does not hold after an endless loop', [{ outcome: 'undecided', cutShort: 'loop' }, {}], 'cut-short'],
+    ['does not hold after endless messages', [{ outcome: 'undecided', cutShort: 'loop' }, {}], 'cut-short'],
     ['does not hold after another violation', [{ outcome: 'violated' }, {}], 'cut-short'],
     ['goes on after a storm', [{ storm: 'storm' }], undefined],
     ['does not hold after a storm', [{ storm: 'storm' }, {}], 'cut-short'],
