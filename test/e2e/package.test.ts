@@ -167,6 +167,8 @@ describe('the installed package', () => {
     ];
     execFileSync('npm', install, { cwd: home });
     const root = join(home, 'node_modules/ordeal');
+    // On an older Node, npm would skip an optional dependency with this field without a word.
+    assert.doesNotMatch(readFileSync(join(root, 'package.json'), 'utf8'), /"engines"/);
     // The servers in examples/rafts and examples/raft-lab only call a Raft library, so they solve no assignment.
     const isSolved = (path: string): boolean =>
       /solution|mistakes\.yaml|tutorial\.md/.test(path) ||

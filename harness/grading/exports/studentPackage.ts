@@ -1,6 +1,6 @@
 /** Packs this release of Ordeal for students: everything but the files that solve an assignment. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { create, extract } from 'tar';
 import { projectFile } from '../../build/projectFile.ts';
@@ -30,8 +30,15 @@ export function studentPackage(): Promise<Buffer> {
       recursive: true,
       filter: (path) => isExported(relative(installed, path)),
     });
+    removeEngines(join(cwd, root, 'package.json'));
     return create({ cwd, gzip: true, portable: true }, [root]).concat();
   });
+}
+
+/** npm silently skips an optional dependency whose `engines` do not match. Once installed, the command names the Node that it needs. */
+function removeEngines(file: string): void {
+  const { engines: _, ...manifest } = JSON.parse(readFileSync(file, 'utf8')) as Record<string, unknown>;
+  writeFileSync(file, `${JSON.stringify(manifest, null, 2)}\n`);
 }
 
 /** An installed package also holds its dependencies, cached bytecode, and the results of any example that was run in it. */
