@@ -4,6 +4,7 @@ import { renderToString } from 'preact-render-to-string';
 import { pendingItems } from '../../harness/contract/decisions.ts';
 import { textIn, type Gradebook, type SubmissionGrade } from '../../harness/contract/grading.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
+import { compareNames } from '../../harness/text/nameOrder.ts';
 import { headline, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
 import { Panel } from '../page/panel.tsx';
@@ -20,7 +21,9 @@ import { gradeWords } from './words.ts';
 
 /** Links to each submission's report at `submissions/NAME/report.html`. */
 export function renderClass(book: Gradebook, language: string): string {
-  const submissions = localized(book.submissions, language);
+  const submissions = localized(book.submissions, language).toSorted((one, other) =>
+    compareNames(one.student ?? one.name, other.student ?? other.name),
+  );
   const words = gradeWords(language);
   const part = { submissions, words, language };
   // One table per rubric, since different models have different items.

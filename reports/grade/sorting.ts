@@ -13,7 +13,7 @@ for (const button of document.querySelectorAll('.matrix thead button'))
       return cell.dataset.value === undefined ? cell.textContent : Number(cell.dataset.value);
     };
     const sign = direction === 'ascending' ? 1 : -1;
-    const compare = (a, b) => (typeof a === 'number' ? a - b : b.localeCompare(a));
+    const compare = (a, b) => (typeof a === 'number' ? a - b : b.localeCompare(a, 'es', { numeric: true }));
     const rows = [...body.rows].sort((one, other) => sign * compare(valueOf(one), valueOf(other)));
     body.append(...rows);
   });

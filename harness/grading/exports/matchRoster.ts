@@ -3,6 +3,7 @@
  * the two contradict each other, so do the students concerned. O(submissions × rows).
  */
 import type { Ambiguity, Contradiction } from '../../contract/grading.ts';
+import { compareNames } from '../../text/nameOrder.ts';
 import type { PlatformName } from '../submissions/platformNames.ts';
 import { ClueReader, idOf, type Clues, type NamedSubmission } from './clues.ts';
 import type { Row } from './cells.ts';
@@ -71,7 +72,9 @@ export function matchRoster(
   const labelsOf = (rows: readonly Row[]): readonly string[] => rows.map((row) => labelOf(roster, row));
   return {
     submissionsOf,
-    unmatched: [...all.map(({ name }) => name).filter((name) => !matched.has(name)), ...strangers].sort(),
+    unmatched: [...all.map(({ name }) => name).filter((name) => !matched.has(name)), ...strangers].sort(
+      compareNames,
+    ),
     missing: labelsOf(roster.rows.filter((row) => !submissionsOf.has(row) && !disputed.has(row))),
     contradictions: conflicts.map(({ submission, byId, byName }) => ({
       submission,

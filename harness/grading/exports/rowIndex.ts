@@ -1,5 +1,6 @@
 /** Looks up the rows of a roster by a name, however a file system or a platform has spelled it. */
 import type { Row } from './cells.ts';
+import { hasLetters } from './rosterRows.ts';
 
 /** Without case, accents and punctuation. */
 export function wordsOf(text: string): readonly string[] {
@@ -28,12 +29,40 @@ const spellings: readonly ((text: string) => string)[] = [
       .replace(/(?<!\d) | (?!\d)/g, ''),
 ];
 
+type NamesOf = (row: Row) => readonly string[];
+
+const withoutZeros = (name: string): string => name.replace(/(?<!\d)0+(?=\d)/g, '');
+const isOneWord = (name: string): boolean => wordsOf(name).length === 1;
+
 export class RowIndex {
+  private readonly asWritten: SpellingIndex;
+  private readonly unpadded: SpellingIndex;
+  /** Only the names of several words. The logins `ana01` and `ana1` are different people's. */
+  private readonly unpaddedPhrases: SpellingIndex;
+
+  constructor(rows: readonly Row[], namesOf: NamesOf) {
+    const unpaddedOf: NamesOf = (row) => namesOf(row).filter(hasLetters).map(withoutZeros);
+    this.asWritten = new SpellingIndex(rows, namesOf);
+    this.unpadded = new SpellingIndex(rows, unpaddedOf);
+    this.unpaddedPhrases = new SpellingIndex(rows, (row) =>
+      unpaddedOf(row).filter((name) => !isOneWord(name)),
+    );
+  }
+
+  /** The rows that have the name. If none has, leading zeros are ignored, so that `Team 4` finds `Team 04`. */
+  find(name: string): readonly Row[] {
+    const rows = this.asWritten.find(name);
+    if (rows.length > 0) return rows;
+    return (isOneWord(name) ? this.unpaddedPhrases : this.unpadded).find(withoutZeros(name));
+  }
+}
+
+class SpellingIndex {
   /** For each spelling, the rows by name. */
   private readonly bySpelling: readonly ReadonlyMap<string, readonly Row[]>[];
   private readonly bySquashedName: ReadonlyMap<string, readonly Row[]>;
 
-  constructor(rows: readonly Row[], namesOf: (row: Row) => readonly string[]) {
+  constructor(rows: readonly Row[], namesOf: NamesOf) {
     const indexBy = (spell: (text: string) => string): ReadonlyMap<string, readonly Row[]> => {
       const index = new Map<string, Row[]>();
       for (const row of rows)
@@ -49,7 +78,7 @@ export class RowIndex {
   find(name: string): readonly Row[] {
     const candidates = spellings.map((spell, at) => this.bySpelling[at]!.get(spell(name)));
     // A name that is squashed already has lost the bounds of its numbers, so it may stand for several.
-    if (wordsOf(name).length === 1) candidates.splice(-1, 1, this.bySquashedName.get(squashed(name)));
+    if (isOneWord(name)) candidates.splice(-1, 1, this.bySquashedName.get(squashed(name)));
     return candidates.find((rows) => rows !== undefined) ?? [];
   }
 }

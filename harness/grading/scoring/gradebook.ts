@@ -2,10 +2,11 @@
 import { UsageError } from '../../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
+import { compareNames } from '../../text/nameOrder.ts';
 import { rubricName } from '../rubrics/identity.ts';
 
 export function sortedByName<T extends { readonly name: string }>(submissions: readonly T[]): readonly T[] {
-  return [...submissions].sort((one, other) => (one.name < other.name ? -1 : Number(one.name > other.name)));
+  return [...submissions].sort((one, other) => compareNames(one.name, other.name));
 }
 
 /** Throws UsageError if the shards contradict each other. */

@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto';
 import type { Gradebook, Reconciliation, SubmissionGrade } from '../../contract/grading.ts';
+import { compareNames } from '../../text/nameOrder.ts';
 import type { FoundClass } from '../submissions/classDownload.ts';
-import { sortedByName } from './gradebook.ts';
 import { shareOf } from './shards.ts';
 
 type Named = { readonly name: string };
@@ -44,7 +44,7 @@ export function reconcile(grading: Grading): Accounts {
   const due = shard === undefined ? selected : expected;
   const leftNow = without(namesOf(due), graded);
   const leftEarlier = keepsOthers ? without(stored?.unfinished ?? [], selected) : [];
-  const unfinished = [...new Set([...leftNow, ...leftEarlier])].sort();
+  const unfinished = [...new Set([...leftNow, ...leftEarlier])].sort(compareNames);
   return {
     classHash,
     ...(shard && { shard }),
@@ -59,7 +59,7 @@ export function reconcile(grading: Grading): Accounts {
 }
 
 function scopeOf({ shard, found, selected, graded, stored, keepsOthers }: Grading): Scope {
-  const names = namesOf(sortedByName(found.submissions));
+  const names = namesOf(found.submissions).toSorted();
   const classHash = createHash('sha256').update(JSON.stringify(names)).digest('hex');
   const counts = {
     files: found.files,
@@ -130,5 +130,5 @@ function namesOf(all: readonly Named[]): readonly string[] {
 /** The names that none of `others` has, sorted and each once. */
 function without(names: readonly string[], others: readonly Named[]): readonly string[] {
   const taken = new Set(namesOf(others));
-  return [...new Set(names)].filter((name) => !taken.has(name)).sort();
+  return [...new Set(names)].filter((name) => !taken.has(name)).sort(compareNames);
 }

@@ -2,14 +2,18 @@
 import { UsageError } from '../../contract/exit.ts';
 import type { Gradebook } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
-import { sortedByName } from './gradebook.ts';
 
-/** The submissions of one shard, or all. They are dealt out in name order, so that every machine computes the same split. */
+/**
+ * The submissions of one shard, or all. They are dealt out in the order of their names' code units, so that every machine and release
+ * computes the same split.
+ */
 export function shareOf<T extends { readonly name: string }>(
   submissions: readonly T[],
   shard: Gradebook['shard'],
 ): readonly T[] {
-  const sorted = sortedByName(submissions);
+  const sorted = submissions.toSorted(
+    (one, other) => Number(one.name > other.name) - Number(one.name < other.name),
+  );
   return shard === undefined ? sorted : sorted.filter((_, at) => at % shard.of === shard.number - 1);
 }
 

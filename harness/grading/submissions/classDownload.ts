@@ -8,6 +8,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import type { LeftOver } from '../../contract/grading.ts';
 import { message, phraseOfError } from '../../contract/messages/index.ts';
+import { compareNames } from '../../text/nameOrder.ts';
 import { isMachineError } from '../machineFailure.ts';
 import { stemOf } from './archives.ts';
 import { discoverSubmissions, isClass, withUniqueNames, type SubmissionSource } from './discover.ts';
@@ -45,7 +46,7 @@ export async function findSubmissions(paths: readonly string[], search: Search):
   const leftOver = all.flatMap((found) => found.leftOver);
   return {
     submissions: withUniqueNames(all.flatMap(({ submissions }) => submissions)),
-    leftOver: leftOver.sort((one, next) => Number(one.name > next.name) - Number(one.name < next.name)),
+    leftOver: leftOver.sort((one, next) => compareNames(one.name, next.name)),
     files: all.reduce((sum, { used }) => sum + used, leftOver.length),
   };
 }
