@@ -21,6 +21,7 @@ import {
   writeGrades,
   type RosterOptions,
 } from './exports/gradeFolder.ts';
+import { collectReports } from './exports/returnedReports.ts';
 import { gradeAll } from './gradeAll.ts';
 import { isDistributed, requireWorkLeft } from './handedOut.ts';
 import type { JobOptions } from './jobs.ts';
@@ -297,7 +298,14 @@ async function gradeInto(
     submissions: graded,
     ...reconcile({ found, selected, graded, stored, shard, keepsOthers: only !== undefined }),
   };
-  return writeGrades(out, book, { language, roster, decisions, classmates: found.submissions, onProgress });
+  const written = writeGrades(out, book, {
+    language,
+    roster,
+    decisions,
+    classmates: found.submissions,
+    onProgress,
+  });
+  return collectReports(out, written);
 }
 
 function withGivenRubric(grade: SubmissionGrade): SubmissionGrade {

@@ -13,6 +13,7 @@ import {
   writeGrades,
   type RosterOptions,
 } from './exports/gradeFolder.ts';
+import { collectReports } from './exports/returnedReports.ts';
 import type { GradeOptions } from './grade.ts';
 import { mergeGradebooks } from './scoring/gradebook.ts';
 import { reconcileMerged } from './scoring/reconcile.ts';
@@ -42,7 +43,8 @@ export async function mergeGrades(options: MergeOptions): Promise<Gradebook> {
       replaceFolder(resolve(shard, 'submissions', grade.name), join(out, 'submissions', grade.name));
     }
     const language = options.language ?? stored?.language ?? 'en';
-    return writeGrades(out, { ...merged, ...accounts }, { language, roster, decisions, onProgress });
+    const written = writeGrades(out, { ...merged, ...accounts }, { language, roster, decisions, onProgress });
+    return collectReports(out, written);
   });
 }
 

@@ -40,6 +40,7 @@ type List =
   | 'neverRan'
   | 'cutShort'
   | 'dropped'
+  | 'notReturned'
   | 'unmatched'
   | 'missing'
   | 'contradictions'
@@ -76,6 +77,8 @@ const english: Words = {
     neverRan: 'No points, because the program does not build or start',
     cutShort: 'The mark may be too high, because the search was cut short (the report says why)',
     dropped: 'Earlier grades removed, because their submissions were not in this grading',
+    notReturned:
+      'Not in moodle-feedback.zip, because the recipient is unknown or in doubt (the reports are in student-reports)',
     unmatched: 'No unique match in the roster for',
     missing: 'No submission from',
     contradictions: 'No grade entered, because the id and the name contradict each other',
@@ -110,6 +113,8 @@ const spanish: Words = {
     cutShort:
       'La nota puede ser demasiado alta, porque la búsqueda no se completó (el informe indica por qué)',
     dropped: 'Notas anteriores eliminadas, porque sus entregas no estaban en esta evaluación',
+    notReturned:
+      'Fuera de moodle-feedback.zip, porque el destinatario es desconocido o dudoso (los informes están en student-reports)',
     unmatched: 'Sin coincidencia única en la lista',
     missing: 'Sin entrega',
     contradictions: 'Nota no registrada, porque el identificador y el nombre se contradicen',
@@ -200,6 +205,7 @@ export function accountOf(book: Gradebook, language: string): Account {
     scale: notEntered('scale'),
     'grade-kept': notEntered('grade-kept'),
     'comment-kept': notEntered('comment-kept'),
+    notReturned: reconciliation?.notReturned ?? [],
     dropped,
     beside: leftOver.flatMap(({ name, owner }) =>
       owner === undefined ? [] : [name.startsWith(owner) ? name : `${owner}/${name}`],

@@ -20,6 +20,7 @@ import { languageCodes } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import type { RosterOptions } from '../../grading/exports/gradeFolder.ts';
 import { gradescopeResults } from '../../grading/exports/gradescope.ts';
+import { returnedPath } from '../../grading/exports/returnedReports.ts';
 import { suitesOf } from '../../grading/exports/suites.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
@@ -88,6 +89,7 @@ export function gradesSummary(book: Gradebook, flags: SummaryFlags): string {
     ...lists.flatMap(listLines),
     ...unusedTables(book, flags),
     ...howToDecide(book, flags),
+    ...(book.submissions.length > 1 ? [`${noticeWords[language].toReturn} ${returnedPath(out, book)}`] : []),
   ];
   return `${legible(gradeTable(localized(book.submissions, language), language))}\n\n${account.join('\n')}\n${noticeWords[language].results} ${page}\n`;
 }

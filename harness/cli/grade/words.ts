@@ -21,6 +21,7 @@ const english = {
     'To finish sooner, raise --jobs or use --shard on several machines.',
   limited: (runs: number): string => `To save time, each item is limited to ${plural(runs, 'random run')}.`,
   results: 'results',
+  toReturn: 'Reports for the students:',
   wrote: (folder: string, command: string): string => `Wrote ${folder}\nGrade it with: ${command}`,
   handedOut: 'Students get these files:',
   studentPackage: (command: string): string => `Write the package that students install with: ${command}`,
@@ -51,6 +52,7 @@ export const noticeWords: ByLanguage<typeof english> = {
     limited: (runs) =>
       `Para ahorrar tiempo, cada criterio se limita a ${pluralEs(runs, 'ejecución aleatoria', 'ejecuciones aleatorias')}.`,
     results: 'resultados',
+    toReturn: 'Informes para los estudiantes:',
     wrote: (folder, command) => `Se creó ${folder}\nPara calificarlo: ${command}`,
     handedOut: 'Los estudiantes reciben estos archivos:',
     studentPackage: (command) => `Para crear el paquete que instalan tus estudiantes: ${command}`,

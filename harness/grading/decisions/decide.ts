@@ -11,6 +11,7 @@ import {
   writeGrades,
   type RosterOptions,
 } from '../exports/gradeFolder.ts';
+import { collectReports } from '../exports/returnedReports.ts';
 import type { StoredGrades } from '../exports/rememberedRoster.ts';
 import type { GradeOptions } from '../grade.ts';
 import { loadDecisions } from './load.ts';
@@ -38,7 +39,12 @@ export async function decideGrades(options: DecideOptions): Promise<Gradebook> {
       throw new UsageError(message('decisions.repeat-flag', { flag: '--roster' }));
     const language = options.language ?? stored.language ?? 'en';
     const decisions = loadDecisions(options.decisions, new Map([[out, stored]]));
-    return writeGrades(out, { ...stored, reconciliation }, { language, roster, decisions, onProgress });
+    const written = writeGrades(
+      out,
+      { ...stored, reconciliation },
+      { language, roster, decisions, onProgress },
+    );
+    return collectReports(out, written);
   });
 }
 

@@ -24,6 +24,7 @@ import type { ColumnChoice } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
 import { markChanges } from './markChanges.ts';
 import { matchRoster } from './matchRoster.ts';
+import { withNotReturned } from './moodleFeedback.ts';
 import { writePages } from './pages.ts';
 import {
   rememberedColumns,
@@ -89,7 +90,7 @@ export function writeGrades(
     ...(roster && { rosterFile: relative(out, roster.file) }),
     submissions: book.submissions.map(({ entered: _, ...grade }) => withStudent(grade, roster)),
   };
-  const gradebook = roster === undefined ? named : withEntries(named, roster, language);
+  const gradebook = withNotReturned(roster === undefined ? named : withEntries(named, roster, language));
   const maxima = [...new Set(book.submissions.map(({ max }) => max))].sort((one, other) => one - other);
   if (maxima.length > 1) onProgress?.({ kind: 'maxima', maxima });
   const keptCsv = replaceCsv(out, gradesCsv(gradebook.submissions, language, roster));

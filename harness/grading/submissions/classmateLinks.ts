@@ -22,12 +22,12 @@ export function linkToClassmate(
     // A teacher may collect a class as links, so such a link counts only if it leads to another member of the class.
     const originals = isLink(path) ? others.filter((other) => !pathsOf(other).every(isLink)) : [];
     const [original] = realPath(path).flatMap((target) => ownersOf(target, originals));
-    if (original !== undefined) return linksInto(basename(path), original);
+    if (original !== undefined) return linksInto(basename(path));
     for (const link of linksIn(path)) {
       const [target] = realPath(link);
       if (target === undefined || ownPlaces.some((place) => contains(place, target))) continue;
       const owner = ownersOf(target, others)[0] ?? unlistedOwnerOf(target, ownPlaces);
-      if (owner !== undefined) return linksInto(relative(path, link), owner);
+      if (owner !== undefined) return linksInto(relative(path, link));
     }
   }
   return undefined;
@@ -70,9 +70,10 @@ function realPath(path: string): readonly string[] {
   return orElse(() => [realpathSync(path)], []);
 }
 
-function linksInto(link: string, owner: string): Text {
+/** The student reads it too, so it does not name the classmate. */
+function linksInto(link: string): Text {
   return {
-    en: `${link} is a link into another submission (${owner}), and was not followed`,
-    es: `${link} es un enlace a otra entrega (${owner}) y no se siguió`,
+    en: `${link} is a link into another submission, and was not followed`,
+    es: `${link} es un enlace a otra entrega y no se siguió`,
   };
 }

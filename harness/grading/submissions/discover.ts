@@ -30,6 +30,8 @@ export interface SubmissionSource {
   readonly parts?: readonly Part[];
   /** Who handed it in, if its platform says so. */
   readonly submitters?: readonly Submitter[];
+  /** Set if it is assembled from single files of a Moodle download, since its name then does not show the platform. */
+  readonly moodlePrefix?: string;
 }
 
 export interface Part {

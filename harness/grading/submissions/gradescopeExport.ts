@@ -35,13 +35,13 @@ export function submittersByPath(paths: readonly string[]): ReadonlyMap<string, 
   return new Map(exported.map((path) => [path, metadata.get(dirname(path))?.get(basename(path)) ?? []]));
 }
 
-/** A grade records its submitters, so that it can be matched to a roster when the export is no longer at hand. */
+/** A grade records its submitters, so that it can be matched to a roster and returned when the download is no longer at hand. */
 export function withSubmitters(
   grade: SubmissionGrade,
-  sources: readonly Pick<SubmissionGrade, 'name' | 'submitters'>[],
+  sources: readonly Pick<SubmissionGrade, 'name' | 'submitters' | 'moodlePrefix'>[],
 ): SubmissionGrade {
-  const submitters = sources.find(({ name }) => name === grade.name)?.submitters;
-  return submitters === undefined ? grade : { ...grade, submitters };
+  const { submitters, moodlePrefix } = sources.find(({ name }) => name === grade.name) ?? {};
+  return { ...grade, ...(submitters && { submitters }), ...(moodlePrefix !== undefined && { moodlePrefix }) };
 }
 
 /**

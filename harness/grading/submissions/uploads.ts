@@ -80,9 +80,10 @@ export async function programsInFiles(
     }));
   const latest = uploads.filter((one) => uploads.find(({ name }) => name === one.name) === one);
   const choices = await choose(withOriginalNames(latest), layout);
+  const origin = platformName(basename(paths[0] ?? ''))?.platform === 'moodle' && { moodlePrefix: prefix };
   const submissions = choices.map((choice) =>
     'parts' in choice
-      ? { name: prefix, path: join(dirname(paths[0] ?? ''), prefix), isArchive: false, ...choice }
+      ? { name: prefix, path: join(dirname(paths[0] ?? ''), prefix), isArchive: false, ...origin, ...choice }
       : { name: stemOf(basename(choice.archive.path)), path: choice.archive.path, isArchive: true },
   );
   return account(submissions, choices, uploads, prefix);

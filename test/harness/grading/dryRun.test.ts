@@ -34,7 +34,7 @@ describe('a dry run', () => {
       unsafeNoSandbox: true,
     });
     const { isWithheld, why } = submissions[1]?.problems[0] ?? assert.fail();
-    assert.match(why, /link into another submission \(ana\)/);
+    assert.match(why, /link into another submission, and/);
     assert.ok(isWithheld);
   });
 

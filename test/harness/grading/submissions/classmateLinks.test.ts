@@ -28,17 +28,14 @@ describe('a link into another submission', () => {
   ] as const)
     it(`is found from ${link} to ${target}, and withholds only the submission that has it`, () => {
       symlinkSync(target, at('bo', link));
-      assert.equal(
-        whyWithheld('bo'),
-        `${link} is a link into another submission (ana), and was not followed`,
-      );
+      assert.equal(whyWithheld('bo'), `${link} is a link into another submission, and was not followed`);
       assert.equal(whyWithheld('ana'), '');
     });
 
   it('is found if the other submission is not being graded', () => {
     writeFileSync(at('ana/submission.json'), '{}');
     symlinkSync('../ana/node.py', at('bo/node.py'));
-    assert.match(whyWithheld('bo', ['bo']), /another submission \(ana\)/);
+    assert.match(whyWithheld('bo', ['bo']), /another submission, and/);
   });
 
   it('is found in an archive', async function () {
@@ -48,13 +45,13 @@ describe('a link into another submission', () => {
     const cy = { name: 'cy', path: at('cy.tar'), isArchive: true };
     const all = [{ name: 'ana', path: at('ana'), isArchive: false }, cy];
     const { withheld = '', problem } = await prepareSubmission(cy, undefined, at('out'), 'links', all);
-    assert.match(textIn(withheld, 'en'), /^node\.py is a link into another submission \(ana\)/);
+    assert.match(textIn(withheld, 'en'), /^node\.py is a link into another submission, and/);
     assert.equal(problem, undefined);
   });
 
   it('may be the whole submission', () => {
     symlinkSync('ana', at('cy'));
-    assert.match(whyWithheld('cy', ['ana', 'cy']), /another submission \(ana\)/);
+    assert.match(whyWithheld('cy', ['ana', 'cy']), /another submission, and/);
     assert.equal(whyWithheld('ana', ['ana', 'cy']), '');
     assert.equal(whyWithheld('cy', ['bo', 'cy']), '');
   });
