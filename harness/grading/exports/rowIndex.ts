@@ -34,26 +34,28 @@ type NamesOf = (row: Row) => readonly string[];
 const withoutZeros = (name: string): string => name.replace(/(?<!\d)0+(?=\d)/g, '');
 const isOneWord = (name: string): boolean => wordsOf(name).length === 1;
 
+/** Whether a number stands apart, as in `Team 04`. The logins and addresses `ana.ruiz01` and `ana.ruiz1` are different people's. */
+function isNumbered(name: string): boolean {
+  return !name.includes('@') && wordsOf(name).some((word) => /^\d+$/.test(word));
+}
+
 export class RowIndex {
   private readonly asWritten: SpellingIndex;
   private readonly unpadded: SpellingIndex;
-  /** Only the names of several words. The logins `ana01` and `ana1` are different people's. */
-  private readonly unpaddedPhrases: SpellingIndex;
+  private readonly unpaddedNumbered: SpellingIndex;
 
   constructor(rows: readonly Row[], namesOf: NamesOf) {
     const unpaddedOf: NamesOf = (row) => namesOf(row).filter(hasLetters).map(withoutZeros);
     this.asWritten = new SpellingIndex(rows, namesOf);
     this.unpadded = new SpellingIndex(rows, unpaddedOf);
-    this.unpaddedPhrases = new SpellingIndex(rows, (row) =>
-      unpaddedOf(row).filter((name) => !isOneWord(name)),
-    );
+    this.unpaddedNumbered = new SpellingIndex(rows, (row) => unpaddedOf(row).filter(isNumbered));
   }
 
   /** The rows that have the name. If none has, leading zeros are ignored, so that `Team 4` finds `Team 04`. */
   find(name: string): readonly Row[] {
     const rows = this.asWritten.find(name);
     if (rows.length > 0) return rows;
-    return (isOneWord(name) ? this.unpaddedPhrases : this.unpadded).find(withoutZeros(name));
+    return (isNumbered(name) ? this.unpadded : this.unpaddedNumbered).find(withoutZeros(name));
   }
 }
 

@@ -25,6 +25,8 @@ describe('the names of submissions', () => {
     ['Team 4', ['Team 04', 'Team 004'], 'several'],
     ['Team 1', ['Team 10', 'Team 100'], 'none'],
     ['ana1', ['ana01'], 'none'],
+    ['ana.ruiz1', ['ana.ruiz01'], 'none'],
+    ['ana.1@uni.edu', ['ana.01@uni.edu'], 'none'],
     ['inigo', ['Íñigo'], 'Íñigo'],
   ] as const)
     it(`give ${found} for ${name} among ${all.join(', ')}`, () => {
