@@ -1,6 +1,6 @@
 /** Collects the students' reports for their return: in one folder, and for a class from Moodle also in the archive that it imports. */
-import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { ZipFile } from 'yazl';
 import type { Gradebook } from '../../contract/grading.ts';
@@ -14,12 +14,16 @@ const archiveName = 'moodle-feedback.zip';
 export async function collectReports(out: string, book: Gradebook): Promise<Gradebook> {
   const folder = join(out, folderName);
   const archive = join(out, archiveName);
+  const originalOf = (name: string): string => join(out, 'submissions', name, 'report.html');
+  // Originals outlast their grades. Any other file is the teacher's.
+  const isCopy = (file: string): boolean =>
+    file.endsWith('.html') && existsSync(originalOf(basename(file, '.html')));
   mkdirSync(folder, { recursive: true });
   // If writing fails, no earlier mark may be left to hand out.
   rmSync(archive, { force: true });
-  for (const file of readdirSync(folder)) if (file.endsWith('.html')) rmSync(join(folder, file));
+  for (const file of readdirSync(folder).filter(isCopy)) rmSync(join(folder, file));
 
-  const reportOf = (name: string): Buffer => readFileSync(join(out, 'submissions', name, 'report.html'));
+  const reportOf = (name: string): Buffer => readFileSync(originalOf(name));
   for (const { name } of book.submissions) writeAtomically(join(folder, `${name}.html`), reportOf(name));
   const entries = moodleEntries(book);
   if (entries.size === 0) return book;

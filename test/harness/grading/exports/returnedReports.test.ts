@@ -105,6 +105,13 @@ describe('the reports that go back to students', () => {
     assert.equal(book.reconciliation?.notReturned, undefined);
   });
 
+  it("leave the teacher's own pages in their folder", async () => {
+    await write([graded('Team 4')]);
+    writeFileSync(at('student-reports', 'Team 4 annotated.html'), 'Well done');
+    await write([graded('Team 5')]);
+    assert.deepEqual(readdirSync(at('student-reports')).sort(), ['Team 4 annotated.html', 'Team 5.html']);
+  });
+
   it('need no other file, and hold nothing of a hidden item or of a classmate with the same files', async () => {
     const trial = {
       name: 'SECRET',
