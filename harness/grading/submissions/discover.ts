@@ -152,9 +152,16 @@ function distinct(found: readonly SubmissionSource[]): readonly SubmissionSource
   return [...new Map(found.map((one) => [one.path, one])).values()];
 }
 
-/** Duplicate names get their parent folder as a prefix, then a number. */
-export function withUniqueNames(found: readonly SubmissionSource[]): readonly SubmissionSource[] {
-  const count = (name: string): number => found.filter((other) => other.name === name).length;
+/**
+ * Duplicate names get their parent folder as a prefix, then a number. Each name becomes a folder, and the usual disks of macOS and
+ * Windows take `Ana` and `ana` for the same.
+ */
+export function withUniqueNames(
+  found: readonly SubmissionSource[],
+  ignoresCase = process.platform !== 'linux',
+): readonly SubmissionSource[] {
+  const keyOf = (name: string): string => (ignoresCase ? name.normalize().toLowerCase() : name);
+  const count = (name: string): number => found.filter((other) => keyOf(other.name) === keyOf(name)).length;
   // A prefix would hide whose file it is.
   const isKept = ({ name }: SubmissionSource): boolean =>
     count(name) === 1 || platformName(name) !== undefined;
@@ -164,8 +171,8 @@ export function withUniqueNames(found: readonly SubmissionSource[]): readonly Su
   const taken = new Set<string>();
   return named.map((one) => {
     let { name } = one;
-    for (let copy = 2; taken.has(name); copy++) name = `${one.name}-${copy}`;
-    taken.add(name);
+    for (let copy = 2; taken.has(keyOf(name)); copy++) name = `${one.name}-${copy}`;
+    taken.add(keyOf(name));
     return { ...one, name };
   });
 }

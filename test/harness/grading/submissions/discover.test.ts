@@ -224,6 +224,17 @@ t.close()`;
   });
 });
 
+describe('names that differ only in case', () => {
+  const found = ['Ana', 'ana'].map((name) => ({ name, path: `/class/${name}.zip`, isArchive: true }));
+
+  it('get separate folders on a disk that ignores case, and otherwise stay', () => {
+    const namesOn = (ignoresCase: boolean): string[] =>
+      withUniqueNames(found, ignoresCase).map(({ name }) => name);
+    assert.deepEqual(namesOn(true), ['class-Ana', 'class-ana-2']);
+    assert.deepEqual(namesOn(false), ['Ana', 'ana']);
+  });
+});
+
 describe('the hash of a submission', () => {
   it('depends on file contents, not on the location of the folder', () => {
     const [ana, bea] = [makeSubmission('ana'), makeSubmission('bea')];
