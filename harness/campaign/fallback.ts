@@ -4,7 +4,7 @@
  */
 import { ProgramError, UsageError } from '../contract/exit.ts';
 import { inEnglish, message, phraseOfError, withCoded, type Phrase } from '../contract/messages/index.ts';
-import { Refusal, type Refused } from '../engine/refusal.ts';
+import { isAboutCpuLimit, Refusal, type Refused } from '../engine/refusal.ts';
 import type { SimResult } from './result.ts';
 
 export function hasFallback(error: unknown): error is Refusal {
@@ -19,7 +19,8 @@ export async function withFallback<T>(
   try {
     return await first();
   } catch (error) {
-    if (!hasFallback(error)) throw error;
+    // The native guest would compute for just as long.
+    if (!hasFallback(error) || isAboutCpuLimit(error.refused.feature)) throw error;
     return natively(error.refused.feature).catch((second: unknown) => rethrowWith(error.refused, second));
   }
 }

@@ -93,6 +93,8 @@ const since = {
   'short-lived-keys': 3,
   /** A challenge leaves the nodes alone before its final reads (run/recovery.ts). */
   'quiet-recovery': 3,
+  /** A Python `while` loop that keeps computing is refused (guests/python/ordeal_guest/preemption.py). */
+  'limited-loops': 3,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

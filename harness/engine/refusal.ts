@@ -1,6 +1,6 @@
 /** The error that ends a campaign whose program cannot be simulated. */
 import { UsageError } from '../contract/exit.ts';
-import type { Phrase } from '../contract/messages/index.ts';
+import { messagesIn, type Phrase } from '../contract/messages/index.ts';
 
 /** Plain JSON, since it comes from a worker. */
 export interface Refused {
@@ -19,4 +19,11 @@ export class Refusal extends UsageError {
     super(text);
     this.refused = refused;
   }
+}
+
+/** Whether a refusal is about a program that reached the limit on CPU time, and so may hang. */
+export function isAboutCpuLimit(refusal: Phrase): boolean {
+  return messagesIn(refusal).some(
+    ({ code }) => code === 'computes-without-calls' || code === 'loops-without-waiting',
+  );
 }

@@ -8,10 +8,11 @@ import {
   type Text,
   type TrialOutcome,
 } from '../../contract/grading.ts';
-import { message, messagesIn, withCoded } from '../../contract/messages/index.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 import { phraseOf } from '../../contract/messages/message.ts';
 import { searchName } from '../../contract/statement.ts';
 import { directedTestNamed } from '../../directed/index.ts';
+import { isAboutCpuLimit } from '../../engine/refusal.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
 import { isLasting, lateInCrowd } from '../blame/causes.ts';
 import { waitForSpace } from '../../runtime/process/diskSpace.ts';
@@ -139,8 +140,8 @@ async function runSearch(
     ];
   const why = 'whyNot' in result ? result.whyNot : phraseOf(result, textIn(result.why ?? '', 'en'));
   const whyNotSimulated = message('promise.cut-short', { why });
-  // The simulator refuses a compiled program at its limit on CPU time, so there is no run to confirm.
-  const isAtLimit = messagesIn(why).some(({ code }) => code === 'computes-without-calls');
+  // At its limit on CPU time, the simulator refuses a compiled program or a Python `while` loop. So there is no run to confirm.
+  const isAtLimit = isAboutCpuLimit(why);
   return [
     withCoded({
       name: trial.name,

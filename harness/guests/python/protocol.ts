@@ -15,6 +15,13 @@ export const pythonLimits = {
   ...fileLimits,
 };
 
+/** How long `while` loops may compute without waiting, over several steps. */
+export const loopLimits = {
+  cpuSeconds: pythonLimits.stepCpuSeconds,
+  /** Tracing slows a loop down, and must not prevent the recording of a run that has ended without it. */
+  tracedCpuSeconds: 10 * pythonLimits.stepCpuSeconds,
+};
+
 export type Limits = typeof pythonLimits;
 export type Environment = Readonly<Record<string, string>>;
 
@@ -51,6 +58,8 @@ export interface LifeSettings {
   readonly isDebugged: boolean;
   /** In place of the server's limit. */
   readonly stepCpuSeconds: number | null;
+  /** One of `loopLimits`, or null for none. */
+  readonly loopCpuSeconds: number | null;
   readonly isRead: Readonly<Record<OutputStream, boolean>>;
   readonly hasMessagesOnStdout: boolean;
   /** The node's copy of the program's folder. */

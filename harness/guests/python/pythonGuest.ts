@@ -9,7 +9,7 @@ import type { Peek } from '../nodeFolders.ts';
 import { socketEffects } from '../socketBridge.ts';
 import { dataDirectory } from '../virtualProcess.ts';
 import { PdbSession } from './pdbSession.ts';
-import type { LifeSettings } from './protocol.ts';
+import { loopLimits, type LifeSettings } from './protocol.ts';
 import type { Exchange, LifePaths, PythonProcess } from './pythonProcess.ts';
 import type { SourceNote } from '../source/notes.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
@@ -82,6 +82,7 @@ export class PythonGuest implements Guest {
       tracesLines: machine.tracesLines,
       isDebugged: pdb !== undefined,
       stepCpuSeconds: machine.stepCpuMs === undefined ? null : machine.stepCpuMs / 1000,
+      loopCpuSeconds: pdb === undefined ? loopCpuSecondsOf(machine) : null,
       isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
       hasMessagesOnStdout: machine.hasEndlessInput,
       folder: paths.folder,
@@ -203,6 +204,11 @@ export class PythonGuest implements Guest {
         .slice(0, explanationMax),
     );
   }
+}
+
+function loopCpuSecondsOf({ revision, tracesLines }: Machine): number | null {
+  if (!applies('limited-loops', revision)) return null;
+  return tracesLines ? loopLimits.tracedCpuSeconds : loopLimits.cpuSeconds;
 }
 
 function withoutScratch(text: string, { scratch, folder }: LifePaths): string {

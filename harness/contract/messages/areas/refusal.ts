@@ -224,6 +224,10 @@ export const refusalMessages = {
     es: () =>
       'simular ejecutables donde está prohibida la llamada personality(ADDR_NO_RANDOMIZE) (en Docker, permite personality(0x40000) en el perfil de seccomp, o usa --security-opt seccomp=unconfined)',
   }),
+  'loops-without-waiting': entry<Texts<'seconds'>>({
+    en: ({ seconds }) => `a while loop that computes for over ${seconds} s without waiting`,
+    es: ({ seconds }) => `un bucle while que calcula durante más de ${seconds} s sin esperar`,
+  }),
   'blocks-in-c': entry<Texts<'where'>>({
     en: ({ where }) => `a call that blocks in C code${where}`,
     es: ({ where }) => `una llamada que se bloquea en código C${where}`,

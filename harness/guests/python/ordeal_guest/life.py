@@ -55,7 +55,7 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     retries.are_slowed = settings["slowsRetries"]
     if settings["hasFreeOutput"]:
         log_lines.make_free()
-    preemption.start(settings["preempts"], settings["splitsStatements"])
+    preemption.start(settings["preempts"], settings["splitsStatements"], settings["loopCpuSeconds"])
     if settings["tracesLines"]:
         sites.start(settings["hasMessagesOnStdout"])
         failed_calls.start()

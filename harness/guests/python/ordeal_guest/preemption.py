@@ -12,8 +12,9 @@ import sys
 import threading
 import types
 import weakref
+from time import thread_time as _real_thread_time
 
-from . import breakpoints, expressions, host, kernel, log_lines, sites, statements
+from . import breakpoints, expressions, host, kernel, log_lines, refusals, sites, statements
 
 # Each life picks one mean number of statements between two pre-emptions, for short or for long handlers.
 STATEMENTS_PER_PREEMPTION = 2, 5, 15
@@ -48,12 +49,17 @@ class _Stretch:
         self.laps = 0
         self.idle_laps = 0
         self.variables: list[object] = []
+        # Its thread's CPU time at the first nap of a loop that has not been idle since.
+        self.computing_since: float | None = None
 
 
 _stretches: weakref.WeakKeyDictionary[kernel.Strand, _Stretch] = weakref.WeakKeyDictionary()
 _places_mean = 0.0
 _places_left = 0
 _laps_left = LAPS_PER_CHECK
+_loop_cpu_seconds_max: float | None = None
+# The CPU time of the loops that are in a nap.
+_napping_cpu_seconds = 0.0
 _is_observed = False
 splits_statements = False
 
@@ -70,9 +76,10 @@ def _on_observed(is_observed: bool) -> None:
     _is_observed = is_observed
 
 
-def start(preempts: bool, may_split_statements: bool) -> None:
+def start(preempts: bool, may_split_statements: bool, loop_cpu_seconds_max: float | None) -> None:
     """At the start of a life. `kernel.dice` has been seeded."""
-    global _laps_left, _places_mean, splits_statements
+    global _laps_left, _loop_cpu_seconds_max, _places_mean, splits_statements
+    _loop_cpu_seconds_max = loop_cpu_seconds_max
     _laps_left = LAPS_PER_CHECK
     vars(builtins)[_IS_ON] = preempts
     splits_statements = preempts and may_split_statements
@@ -190,9 +197,30 @@ def _lap() -> None:
     variables = _variables_of(sys._getframe(1))
     stretch.idle_laps = stretch.idle_laps + LAPS_PER_CHECK if variables == stretch.variables else 0
     stretch.variables = variables
-    if stretch.idle_laps >= IDLE_LAPS_MIN or stretch.laps % LAPS_PER_NAP == 0:
+    if stretch.idle_laps >= IDLE_LAPS_MIN:
+        stretch.computing_since = None
         kernel.nap()
-        stretch.turn = kernel.current.turn
+    elif stretch.laps % LAPS_PER_NAP == 0:
+        _nap_while_computing(stretch)
+    stretch.turn = kernel.current.turn
+
+
+def _nap_while_computing(stretch: _Stretch) -> None:
+    """A nap ends the step, so the watchdog never sees an endless loop. Loops that run together share a limit.
+
+    It is a refusal and no failure: the loop may count while it waits, or other threads may still respond.
+    """
+    global _napping_cpu_seconds
+    if stretch.computing_since is None:
+        stretch.computing_since = _real_thread_time()
+    seconds = _real_thread_time() - stretch.computing_since
+    _napping_cpu_seconds += seconds
+    if _loop_cpu_seconds_max is not None and _napping_cpu_seconds > _loop_cpu_seconds_max:
+        refusals.refuse(f"a while loop that computes for over {_loop_cpu_seconds_max} s without waiting")
+    try:
+        kernel.nap()
+    finally:
+        _napping_cpu_seconds -= seconds
 
 
 def _variables_of(frame: types.FrameType) -> list[object]:

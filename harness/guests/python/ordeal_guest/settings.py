@@ -36,6 +36,7 @@ class LifeSettings(TypedDict):
     tracesLines: bool
     isDebugged: bool
     stepCpuSeconds: float | None
+    loopCpuSeconds: float | None
     isRead: dict[str, bool]
     hasMessagesOnStdout: bool
     folder: str

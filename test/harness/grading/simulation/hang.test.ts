@@ -9,8 +9,12 @@ import { needs } from '../../../programs.ts';
 import { missingPython } from '../../guests/python/running.ts';
 import { item } from '../items.ts';
 
-/** A counter on one node. Its tenth increment, which only the search reaches, computes for this much real CPU time. */
-const counter = (cpuSeconds: number): string => `
+/** A statement that computes for this much real CPU time, in one step. */
+const computing = (seconds: number): string =>
+  `for _ in iter(lambda end=cpu_us() + ${seconds * 1e6}: cpu_us() < end, False): pass`;
+
+/** A counter on one node. Its tenth increment, which only the search reaches, runs the statement. */
+const counter = (statement: string): string => `
 import ctypes, json, sys
 from http.server import BaseHTTPRequestHandler, HTTPServer
 cpu_us = ctypes.CDLL(None).clock
@@ -19,8 +23,9 @@ class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         amounts.append(json.loads(body or "{}").get("amount", 1))
-        end = cpu_us() + (${cpuSeconds * 1e6} if len(amounts) == 10 else 0)
-        for _ in iter(lambda: cpu_us() < end, False): pass
+        n = 0
+        if len(amounts) == 10:
+            ${statement}
         self.do_GET()
     def do_GET(self):
         self.send_response(200)
@@ -45,20 +50,21 @@ describe('a node that computes for too long in a search', function () {
   this.timeout(300_000);
   const folder = temporaryFolder();
 
-  for (const [title, cpuSeconds, status] of [
-    ['loses the item if it hangs', 1e6, 'failed'],
-    ['has the item withheld if the step ends', 4, 'withheld'],
+  for (const [title, statement, status] of [
+    ['loses the item if it hangs', computing(1e6), 'failed'],
+    ['has the item withheld if the step ends', computing(4), 'withheld'],
+    ['has the item withheld if a while loop counts for ever', 'while True: n += 1', 'withheld'],
   ] as const)
     itLong(title, async function () {
       needs(this, missingPython());
       const at = (name: string): string => join(folder(), name);
       mkdirSync(at('ana'));
-      writeFileSync(at('ana/node.py'), counter(cpuSeconds));
+      writeFileSync(at('ana/node.py'), counter(statement));
       writeFileSync(at('rubric.json'), JSON.stringify(rubric));
       const options = { rubric: at('rubric.json'), out: at('grades'), jobs: 1, unsafeNoSandbox: true };
       const { submissions } = await grade({ submissions: [at('ana')], ...options });
       const [responds] = submissions[0]!.items;
       assert.equal(responds?.status, status);
-      assert.match(JSON.stringify(responds.trials), /computed for over 3 s/);
+      assert.match(JSON.stringify(responds.trials), /compute[ds] for over 3 s/);
     });
 });

@@ -1,12 +1,17 @@
 /** The limits of a Python node apply to each step, although its timers are not set for each. */
 import assert from 'node:assert/strict';
-import { pythonLimits } from '../../../../harness/guests/python/protocol.ts';
+import { loopLimits, pythonLimits } from '../../../../harness/guests/python/protocol.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython, simulatedSource } from './running.ts';
 
-describe('the watchdog of a Python node', () => {
+describe('the watchdog of a Python node', function () {
+  this.timeout(120_000);
   const usual = { ...pythonLimits };
-  afterEach(() => void Object.assign(pythonLimits, usual));
+  const usualForLoops = { ...loopLimits };
+  afterEach(() => {
+    Object.assign(pythonLimits, usual);
+    Object.assign(loopLimits, usualForLoops);
+  });
   beforeEach(function () {
     needs(this, missingPython());
   });
@@ -25,5 +30,27 @@ print("short steps")
 step(1_000_000)`);
     assert.equal(outcome?.stdout, 'short steps\n');
     assert.equal(outcome.failure?.kind, 'endless-loop');
+  });
+
+  it('refuses a while loop that counts for ever, although it lets virtual time pass', async () => {
+    loopLimits.tracedCpuSeconds = 0.2;
+    await assert.rejects(
+      simulatedSource('n = 0\nwhile True: n += 1'),
+      /a while loop that computes for over 0.2 s without waiting \(at node.py:2\)/,
+    );
+  });
+
+  it('allows loops that wait, however long they compute altogether', async () => {
+    loopLimits.tracedCpuSeconds = 0.2;
+    const [outcome] = await simulatedSource(`
+import ctypes, time
+cpu_us = ctypes.CDLL(None).clock
+end = cpu_us() + 400_000
+while cpu_us() < end:
+    n = 0
+    while n < 100_000: n += 1
+    time.sleep(0.01)
+print("done")`);
+    assert.equal(outcome?.stdout, 'done\n');
   });
 });
