@@ -45,6 +45,15 @@ export function staleDecisions({ decision, penalty, items }: SubmissionGrade): r
   return decision?.isStale || penalty?.isStale ? [...ids, 'total'] : ids;
 }
 
+/** Those of them that give less than the new work earns without them, as an upheld appeal does after a better resubmission. */
+export function outdoneDecisions({ decision, penalty, score, items }: SubmissionGrade): readonly string[] {
+  const ids = items
+    .filter(({ decision: own, points }) => own?.isStale === true && own.original.points > points)
+    .map(({ id }) => id);
+  const isTotalOutdone = decision?.isStale === true && sumOf(items, 'points') > (penalty?.before ?? score);
+  return isTotalOutdone ? [...ids, 'total'] : ids;
+}
+
 /** The ids of the items whose decisions do not count, because the teacher set another total than their sum. */
 export function overriddenDecisions({ decision, penalty, score, items }: SubmissionGrade): readonly string[] {
   if (decision === undefined || (penalty?.before ?? score) === sumOf(items, 'points')) return [];

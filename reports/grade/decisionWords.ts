@@ -30,7 +30,12 @@ const english = {
   rejected: (row: number): string => `The decision in row ${row} was not applied`,
   stale: {
     label: 'The work or its maximum has changed since you decided',
-    remedy: 'The mark waits. Delete the row, or confirm it by editing its points or reason, as here',
+    remedy:
+      'The mark waits. Delete the row, or confirm it by editing its points or reason. To keep its points, replace it with',
+  },
+  outdone: {
+    label: 'The new work earns more without your decision',
+    remedy: "Confirming that row would lower the mark. Delete it to give Ordeal's points",
   },
   overridden: {
     label: 'Decisions about items that do not count, because you also set the total',
@@ -38,7 +43,8 @@ const english = {
   },
   removed: {
     label: 'Earlier decisions that no longer apply',
-    remedy: 'Only one table is read. To keep them, put their rows in it',
+    remedy:
+      'That is right if you deleted their rows. Otherwise put them in this table, since only one is read',
   },
   keptCsv: {
     label: 'grades.csv may have been edited, so it was kept as',
@@ -80,7 +86,12 @@ const spanish: typeof english = {
   rejected: (row) => `No se aplicó la decisión de la fila ${row}`,
   stale: {
     label: 'El trabajo o su máximo cambió después de tu decisión',
-    remedy: 'La nota queda en espera. Borra la fila, o confírmala editando sus puntos o su motivo, como aquí',
+    remedy:
+      'La nota queda en espera. Borra la fila, o confírmala editando sus puntos o su motivo. Para mantener sus puntos, sustitúyela por',
+  },
+  outdone: {
+    label: 'El trabajo nuevo obtiene más sin tu decisión',
+    remedy: 'Confirmar esa fila bajaría la nota. Bórrala para dar los puntos de Ordeal',
   },
   overridden: {
     label: 'Decisiones sobre criterios que no cuentan, porque también fijaste el total',
@@ -88,7 +99,7 @@ const spanish: typeof english = {
   },
   removed: {
     label: 'Decisiones anteriores que ya no se aplican',
-    remedy: 'Solo se lee una tabla. Para conservarlas, pon sus filas en ella',
+    remedy: 'Es lo esperado si borraste sus filas. Si no, ponlas en esta tabla, porque solo se lee una',
   },
   keptCsv: {
     label: 'Puede que grades.csv se haya editado, así que se conservó como',

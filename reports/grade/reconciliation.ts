@@ -1,6 +1,7 @@
 /** The account that ends a grading, in words. The terminal and the class page show the same one. */
 import {
   hasDecision,
+  outdoneDecisions,
   overriddenDecisions,
   staleDecisions,
   undecidedItems,
@@ -160,6 +161,7 @@ function warningsOf(
       rows: lines(replacements),
     })),
     { ...words.stale, names: named(staleDecisions), rows: lines(decisions?.confirmations ?? []) },
+    { ...words.outdone, names: named(outdoneDecisions) },
     { ...words.overridden, names: named(overriddenDecisions) },
     { ...words.removed, names: [...new Set(removed)] },
     { ...words.keptCsv, names: keptCsv === undefined ? [] : [keptCsv] },
@@ -223,7 +225,9 @@ export function accountOf(book: Gradebook, language: string): Account {
       .map(({ name, score }) => `${name} (${gradeWords(language).number(score)})`),
   }));
   const others = Object.entries(lists).map(([list, names]) => ({ label: words.lists[list as List], names }));
-  const decided = submissions.flatMap((grade) => decisionsOf(grade, language)).length;
+  const decided = submissions
+    .filter(({ isInDoubt }) => isInDoubt !== true)
+    .flatMap((grade) => decisionsOf(grade, language)).length;
   const found = reconciliation?.submissions ?? submissions.length;
   return {
     title: words.title,

@@ -1,6 +1,6 @@
 /** Prints grades for the terminal, as JSON, or for a reporter. */
 import { existsSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import {
   runtimeOf,
@@ -89,9 +89,19 @@ export function gradesSummary(book: Gradebook, flags: SummaryFlags): string {
     ...lists.flatMap(listLines),
     ...unusedTables(book, flags),
     ...howToDecide(book, flags),
-    ...(book.submissions.length > 1 ? [`${noticeWords[language].toReturn} ${returnedPath(out, book)}`] : []),
+    ...filesToUpload(book, flags),
   ];
   return `${legible(gradeTable(localized(book.submissions, language), language))}\n\n${account.join('\n')}\n${noticeWords[language].results} ${page}\n`;
+}
+
+function filesToUpload(book: Gradebook, { out, language }: SummaryFlags): readonly string[] {
+  const words = noticeWords[language];
+  const { submissions, reconciliation } = book;
+  const note = submissions.some(({ needsPerson }) => needsPerson) ? ` ${words.provisional}` : '';
+  return [
+    ...(reconciliation?.roster === undefined ? [] : [`${words.toEnter} ${join(out, 'grades.csv')}${note}`]),
+    ...(submissions.length > 1 ? [`${words.toReturn} ${returnedPath(out, book)}${note}`] : []),
+  ];
 }
 
 /** A table is never applied unasked, so a grading into a new folder would lose every appeal without a word. */

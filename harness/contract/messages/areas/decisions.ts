@@ -125,8 +125,10 @@ export const decisionMessages = {
       'este total anularía una decisión posterior sobre un criterio. Bórralo, cámbialo por una penalización como -10% o confírmalo con esta fila',
   }),
   'decisions.conflict': entry<{ row: number }>({
-    en: ({ row }) => `row ${row} decides the same thing. Delete that one to keep this row`,
-    es: ({ row }) => `la fila ${row} decide lo mismo. Bórrala si quieres conservar esta`,
+    en: ({ row }) =>
+      `row ${row} decides the same thing. Keep only one of the two. To keep this one, delete row ${row}`,
+    es: ({ row }) =>
+      `la fila ${row} decide lo mismo. Deja solo una de las dos. Para conservar esta, borra la fila ${row}`,
   }),
   'names.ambiguous': entry<Texts<'name' | 'names'>>({
     en: ({ name, names }) =>

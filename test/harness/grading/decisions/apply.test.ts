@@ -65,6 +65,19 @@ describe("the teacher's decisions", () => {
     assert.deepEqual(outcomes, ['passed,skipped,failed', 'passed,passed']);
   });
 
+  it('are named if a resubmission earns more without them', () => {
+    const rows = ['ana,total,15,Oral exam', 'bo,reads,5,Upheld in part'];
+    const list = 'name,grade\nana,\nbo,';
+    assert.match(summary(write([ana, bo], rows, list)), /applied: 2$[^]*with the marks: .*grades\.csv$/m);
+    const better = {
+      ...submissionGrade('bo', [itemGrade('reads', 10), itemGrade('writes', 10)]),
+      hash: 'b2',
+    };
+    const text = summary(write([{ ...ana, hash: 'a2' }, better], rows, list));
+    assert.match(text, /earns more without your decision: bo \(reads\)$/m);
+    assert.match(text, /applied: 0$[^]*grades\.csv \(some marks are still missing\)$/m);
+  });
+
   it('depend only on the present rows, not on their order or on earlier ones', () => {
     const rows = ['ana,total,15,a', 'ana,writes,2.5,b', 'bo,reads,10,c', 'bo,writes,0,d'];
     let grades: readonly SubmissionGrade[] = [ana, bo];
