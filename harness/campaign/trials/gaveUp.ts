@@ -1,4 +1,5 @@
 /** Sums up the checks that gave up in a campaign, and the responses that went unchecked. Their sentences differ from seed to seed. */
+import { fieldsOf } from '../../base/json.ts';
 import { gaveUpMessages } from '../../contract/messages/areas/progress.ts';
 import { message, phrasesOf, type Coded, type Message, type Phrase } from '../../contract/messages/index.ts';
 
@@ -7,24 +8,30 @@ interface Group {
   first: { readonly seed: number; readonly what: Message };
 }
 
-const responseCodes = new Set([
-  ...['discarded-responses', 'unknown-replies', 'errors-of-kind', 'errors-on-key'],
-  ...['maelstrom.rejects', 'maelstrom.failed-echo', 'maelstrom.unshown-commits'],
-]);
+const responseCodes = new Set(['discarded-responses', 'unknown-replies', 'errors-of-kind', 'errors-on-key']);
 
-/** Whether a run's warning is about responses that are malformed or suspicious, or errors that no fault explains. */
+/** Whether a run's warning is about responses that could not be read, or errors that no fault explains. */
 export function isAboutResponses(warning: Phrase): warning is Message {
   return typeof warning !== 'string' && responseCodes.has(warning.code);
+}
+
+/** Whether a run's warning says what Maelstrom would make of the run. */
+export function isAboutMaelstrom(warning: Phrase): warning is Message {
+  return typeof warning !== 'string' && warning.code.startsWith('maelstrom.');
 }
 
 export function isGaveUp(caveat: Phrase): caveat is Message {
   if (typeof caveat === 'string') return false;
   const { code } = caveat;
+  if (isAboutMaelstrom(caveat)) return true;
   return code === 'search-gave-up' || Object.hasOwn(gaveUpMessages, code) || responseCodes.has(code);
 }
 
-/** Each kind of operation has a group of its own. */
-function groupOf({ code, args }: Message): string {
+/** Each kind of operation has a group of its own, as has each flaw or reason in a warning about Maelstrom. */
+function groupOf(caveat: Message): string {
+  const { code, args } = caveat;
+  const detail = isAboutMaelstrom(caveat) ? fieldsOf(args['what'] ?? args['why'])['code'] : undefined;
+  if (detail !== undefined) return JSON.stringify([code, detail]);
   return responseCodes.has(code) ? JSON.stringify([code, args['f'] ?? args['responses']]) : code;
 }
 

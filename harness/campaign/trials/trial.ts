@@ -31,7 +31,7 @@ import type { Trace } from '../../simulator/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
 import { seedAccount, type SeedAccount } from './account.ts';
-import { isAboutResponses } from './gaveUp.ts';
+import { isAboutMaelstrom, isAboutResponses } from './gaveUp.ts';
 import { outcomeOfRun } from './outcome.ts';
 import { isScripted, planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../../faults/faultReports.ts';
@@ -194,6 +194,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...unknownLeaderWarnings(events, aim),
     ...takeoverAdvice({ config: plan.config, observed: simulated.observed }, events),
     ...phrasesOf(results, results.warnings).filter(isAboutResponses),
+    ...phrasesOf(results, results.warnings).filter(isAboutMaelstrom),
     ...gaveUpWarnings(results),
     ...singleNodeWarnings(results.checkers['convergence']),
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),

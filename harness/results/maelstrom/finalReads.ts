@@ -15,7 +15,9 @@ type Judge = (read: Op) => Phrase | undefined;
 export interface FinalReads {
   /** When the wait ended. */
   readonly startNs: number;
-  /** The first one that Maelstrom would not accept. */
+  /** The number of nodes that were read, and of those whose read was right. */
+  readonly nodes: { readonly all: number; readonly right: number };
+  /** The first read that lacks an acknowledged update, or has an impossible sum. */
   readonly wrong?: { readonly read: Op; readonly problem: Phrase };
 }
 
@@ -36,11 +38,12 @@ export function finalReadsIn(history: readonly Op[], config: RunConfig): FinalRe
   if (reads.length === 0) return undefined;
   const startNs = events[start]!.timeNs;
   const judge = (config.workload === 'set' ? setJudge : counterJudge)(events.slice(0, start));
-  for (const read of reads) {
+  const wrong = reads.flatMap((read) => {
     const problem = judge(read);
-    if (problem !== undefined) return { startNs, wrong: { read, problem } };
-  }
-  return { startNs };
+    return problem === undefined ? [] : [{ read, problem }];
+  });
+  const nodes = { all: reads.length, right: reads.length - wrong.length };
+  return { startNs, nodes, ...(wrong[0] && { wrong: wrong[0] }) };
 }
 
 /** Each node's first successful read, before anything is written again. */

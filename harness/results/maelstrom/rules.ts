@@ -15,14 +15,18 @@ import { unshownCommitWarnings } from './commits.ts';
 import { finalReadsIn, type FinalReads } from './finalReads.ts';
 import { untriedWarnings } from './untried.ts';
 
+/** In the challenges of these workloads every operation must succeed, so Maelstrom can spare no response. */
+const alwaysAvailable = new Set(['echo', 'unique-ids', 'rw-register']);
+
 export function withMaelstromRules(checked: Results, config: RunConfig, recorded: Recorded): Results {
   if (config.maelstrom === undefined) return checked;
   const { history, disturbances } = recorded;
   const finalReads = finalReadsIn(history, config);
   const results = withoutConvergenceTime(checked, finalReads);
-  const malformed = malformedMessage(recorded);
-  if (results.valid === false)
-    return withWarnings(results, malformed ? [] : untriedWarnings(results, { config, history, finalReads }));
+  const malformed = malformedMessage(config, recorded);
+  const withUntried = (failed: Results): Results =>
+    withWarnings(failed, malformed ? [] : untriedWarnings(failed, { config, history, finalReads }));
+  if (results.valid === false) return withUntried(results);
   const warned = withWarnings(results, config.workload === 'kafka' ? unshownCommitWarnings(history) : []);
   const echo = failedEcho(config, recorded);
   if (config.maelstrom.challenge === undefined)
@@ -32,7 +36,7 @@ export function withMaelstromRules(checked: Results, config: RunConfig, recorded
   const failure = malformed ?? echo ?? stale;
   if (failure === undefined) return warned;
   const warnings = warned.warnings.filter((warning) => warning !== failure.explanation);
-  return withFailure(withCoded({ ...warned, warnings }), failure);
+  return withUntried(withFailure(withCoded({ ...warned, warnings }), failure));
 }
 
 function withWarnings(results: Results, warnings: readonly Phrase[]): Results {
@@ -60,9 +64,16 @@ function failureOf(
 }
 
 /** Messages are counted over the whole run, so the failure is dated at its end. */
-function malformedMessage({ history, warnings = [] }: Recorded): InternalFailure | undefined {
+function malformedMessage(
+  config: RunConfig,
+  { history, warnings = [] }: Recorded,
+): InternalFailure | undefined {
+  const fatalCodes = [
+    'maelstrom.rejects',
+    ...(alwaysAvailable.has(config.workload) ? ['maelstrom.discards'] : []),
+  ];
   for (const warning of warnings) {
-    if (typeof warning === 'string' || warning.code !== 'maelstrom.rejects') continue;
+    if (typeof warning === 'string' || !fatalCodes.includes(warning.code)) continue;
     const place = { node: warning.args['node'] as string, timeNs: history.at(-1)?.timeNs ?? 0 };
     return failureOf('malformed-message', place, warning);
   }

@@ -20,7 +20,18 @@ export function untriedWarnings(results: Results, run: FailedRun): readonly Phra
   const check = untriedCheck(results, run);
   if (check !== undefined) return [message('maelstrom.untried', { why: check })];
   if (run.config.maelstrom?.challenge === undefined) return [];
-  return harderConditions(results, run).map((why) => message('maelstrom.harder', { why }));
+  return [
+    ...unnoticedNodes(results, run).map((why) => message('maelstrom.untried', { why })),
+    ...harderConditions(results, run).map((why) => message('maelstrom.harder', { why })),
+  ];
+}
+
+/** Maelstrom's checker of sets (Jepsen's `set-full`) counts a value as lost only if the very last read lacks it. */
+function unnoticedNodes({ internalFailure }: Results, { config, finalReads }: FailedRun): readonly Phrase[] {
+  if (config.workload !== 'set' || finalReads?.wrong === undefined) return [];
+  if (internalFailure !== undefined && internalFailure.kind !== 'stale-final-read') return [];
+  const { right, all } = finalReads.nodes;
+  return right > 0 ? [message('maelstrom.untried-nodes', { complete: right, all })] : [];
 }
 
 /** Set if every violation was found by a check that Maelstrom lacks. */

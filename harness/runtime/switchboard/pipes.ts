@@ -24,8 +24,15 @@ export function attachProcess(
     return true;
   });
   const text = new StringDecoder('utf8');
-  const feed = lineReader((line) => switchboard.receive(node, line), lineLengthMax);
+  let hasEnded = false;
+  const onEmptyLine = (): void => {
+    if (!hasEnded) switchboard.rejectEmptyLine(node);
+  };
+  const feed = lineReader((line) => switchboard.receive(node, line, hasEnded), lineLengthMax, onEmptyLine);
   stdout.on('data', (chunk: Buffer) => feed(text.write(chunk)));
   // The last line may lack its newline.
-  stdout.on('end', () => feed('\n'));
+  stdout.on('end', () => {
+    hasEnded = true;
+    feed('\n');
+  });
 }

@@ -20,12 +20,13 @@ const kindsMax = 20;
 export class Problems {
   private readonly found = new Map<string, ProtocolError>();
 
-  /** `example` is called only for the first error of a kind. */
-  add(what: Message, example: () => Phrase, rejectedFrom?: NodeId): void {
+  /** `example` is called only for the first error of a kind. Returns false if there are too many kinds to keep this one. */
+  add(what: Message, example: () => Phrase, rejectedFrom?: NodeId): boolean {
     const known = this.found.get(what.text);
     if (known !== undefined) this.found.set(what.text, { ...known, count: known.count + 1 });
     else if (this.found.size < kindsMax)
       this.found.set(what.text, { what, count: 1, first: example(), rejectedFrom });
+    return this.found.has(what.text);
   }
 
   get all(): ProtocolErrors {

@@ -136,10 +136,12 @@ export class Switchboard {
     });
   }
 
-  /** Routes a line that a node has printed. */
-  receive(node: NodeId, line: string): void {
+  /** Routes a line that a node has printed. `isCut` says that its output ended there, without a newline. */
+  receive(node: NodeId, line: string, isCut = false): void {
     const parsed = messageIn(line);
-    const reject = (what: Sentence): void => this.reportProblem(what, `${node} printed ${line}`, node);
+    // A node that is killed while it prints is not to blame.
+    const reject = (what: Sentence): void =>
+      this.reportProblem(what, `${node} printed ${line}`, isCut ? undefined : node);
     if ('code' in parsed) return reject(parsed);
     const { src, dest, hasExtras } = parsed;
     if (!this.isAddress(src)) reject(message('message-without-src'));
@@ -156,6 +158,11 @@ export class Switchboard {
     if (service !== undefined) return this.serve(service, envelope, node, exactBody(line, parsed));
     if (clientName.test(dest)) return this.completeRequest(envelope, exactBody(line, parsed));
     reject(message('unknown-dest'));
+  }
+
+  /** Maelstrom takes an empty line for a message without `src` and `dest`. */
+  rejectEmptyLine(node: NodeId): void {
+    this.reportProblem(message('stdout-empty-line'), `${node} printed "\\n"`, node);
   }
 
   setRule(from: NodeId, to: NodeId, rule: LinkRule): void {

@@ -5,15 +5,13 @@
 import { errorKinds } from '../../contract/errors.ts';
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type JsonObject } from '../../base/json.ts';
-import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { exactText } from '../../text/exactJson.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { ClientResponse, ClientRequest } from '../../runtime/switchboard/message.ts';
-import { exampleLength, Problems } from '../../runtime/switchboard/problems.ts';
 import type { Dialect, MessageTemplate } from './dialects.ts';
 import { LogConsumers } from './logConsumers.ts';
-import { flawsOf, type ResponseSchema } from './schemas.ts';
+import { ResponseCheck } from './responseCheck.ts';
 
 export interface Call {
   readonly request: ClientRequest;
@@ -33,8 +31,7 @@ interface Pool {
 }
 
 export class MaelstromClients {
-  /** The responses that Maelstrom would reject. */
-  readonly problems = new Problems();
+  readonly responses = new ResponseCheck();
   private readonly dialect: Dialect;
   private readonly clientsPerNode: number;
   private readonly pools = new Map<NodeId, Pool>();
@@ -67,20 +64,12 @@ export class MaelstromClients {
         pool?.idle.push(client);
         if (response === null) return { kind: 'timeout' };
         if (response === 'refused') return { kind: 'refused' };
-        this.inspect(request, response, template);
+        this.responses.inspect(request, response, template);
         this.consumers.learn(node, fields, response);
         if (response['type'] === 'error') return errorOutcome(response, this.dialect);
         return resultIn(response, template, action);
       },
     };
-  }
-
-  /** Notes how a response differs from its schema. */
-  inspect({ dest: node, body }: ClientRequest, response: JsonObject, schema: ResponseSchema): void {
-    const quoted = (sent: JsonObject): string => exactText(sent).slice(0, exampleLength);
-    const example = (): Phrase =>
-      message('maelstrom.exchange', { node, request: quoted(body), response: quoted(response) });
-    for (const flaw of flawsOf(response, schema)) this.problems.add(flaw, example, node);
   }
 
   private poolOf(node: NodeId): Pool {

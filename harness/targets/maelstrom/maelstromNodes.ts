@@ -74,13 +74,13 @@ export class MaelstromNodes implements Wiring, NodeClient {
 
   /** One warning for each kind of protocol error that the switchboard or a client has seen. */
   problemsIn({ problems }: SwitchboardReport): readonly Phrase[] {
-    const all = Object.values({ ...problems, ...this.clients.problems.all });
-    return all.map(({ what, count, first: example, rejectedFrom: node }) => {
+    const ofLines = Object.values(problems).map(({ what, count, first: example, rejectedFrom: node }) => {
       const first = storedPhrase(example);
       return node === undefined
         ? message('bad-messages', { what, count, first })
         : message('maelstrom.rejects', { node, what, count, first });
     });
+    return [...ofLines, ...this.clients.responses.warnings];
   }
 
   /** Sends `init`, then `topology` if the workload uses it. Returns whether the node responded to both. */
@@ -127,7 +127,7 @@ export class MaelstromNodes implements Wiring, NodeClient {
       isOver && within(readyMs, () => hasResponded || isOver()).then(() => (hasResponded ? pending : null));
     const response = await Promise.race([pending, exited ?? pending]);
     if (response === 'refused' || response === null) return null;
-    this.clients.inspect(request, response, { type: body.type });
+    this.clients.responses.inspect(request, response, { type: body.type });
     return response;
   }
 }

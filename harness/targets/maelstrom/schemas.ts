@@ -56,8 +56,11 @@ export interface ResponseSchema {
   readonly shape?: Shape;
 }
 
-const setUpTypes = ['init', 'topology'];
 const fieldLengthMax = 40;
+
+export function isSetUp(type: string): boolean {
+  return type === 'init' || type === 'topology';
+}
 
 /** Why Maelstrom rejects a response. Empty if it accepts it. */
 export function flawsOf(response: JsonObject, { type, result, shape }: ResponseSchema): readonly Message[] {
@@ -68,7 +71,7 @@ export function flawsOf(response: JsonObject, { type, result, shape }: ResponseS
       flaws.push(message('maelstrom.wrong-field', { field, shape: name }));
   };
   checkField('in_reply_to', shapes.integer);
-  if (response['type'] === 'error' && !setUpTypes.includes(type)) return flaws;
+  if (response['type'] === 'error' && !isSetUp(type)) return flaws;
   const expected = `${type}_ok`;
   if (response['type'] !== expected) return [...flaws, message('maelstrom.other-type', { request: type })];
   // Maelstrom has no schema for it.

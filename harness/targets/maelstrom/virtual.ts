@@ -88,13 +88,12 @@ class StdioTransport implements GuestTransport {
       this.switchboard.receive(node, line);
     };
     // Each line is routed in a separate step, outside guest code.
-    this.readers.set(
-      node,
-      lineReader((line) => {
-        const site = this.parts.trace?.source.siteOf(node);
-        scheduler.after(0, () => onLine(line, site));
-      }),
-    );
+    const routeLater = (line: string): void => {
+      const site = this.parts.trace?.source.siteOf(node);
+      scheduler.after(0, () => onLine(line, site));
+    };
+    const onEmptyLine = (): void => this.switchboard.rejectEmptyLine(node);
+    this.readers.set(node, lineReader(routeLater, Infinity, onEmptyLine));
     this.switchboard.attach(node, (line) => process.input(`${line}\n`) || null);
     void this.handshake(node).then((isReady) =>
       scheduler.after(0, ready, isReady ? null : `${node} did not ${this.readiness.text}`),

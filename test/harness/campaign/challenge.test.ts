@@ -117,6 +117,12 @@ describe('a Maelstrom program in virtual time', function () {
     assert.equal(replayed.replay?.outcome, 'present');
   });
 
+  it('says what a failing seed tried that Maelstrom does not', async () => {
+    const harder = { faults: 'kill', faultInterval: 1, timeLimit: 3 };
+    const { caveats } = await simulate({ maelstrom, challenge: '3b', seed: 1, seeds: 1, jobs: 1, ...harder });
+    assert.match(caveats.join('\n'), /^seed 1: this run tried more than Maelstrom does: .*\(kill\)$/m);
+  });
+
   it("takes Maelstrom's flags, and misses a threshold again with the command that it prints", async () => {
     const pasted = '-w broadcast --node-count 3 --concurrency 2n --rate 50 --time-limit 2 --latency 100';
     const own = '--latency-dist constant --availability total --fail-if max-latency>50ms --test-count 1';

@@ -93,6 +93,16 @@ describe("Maelstrom's rule for messages", () => {
     assert.equal(kindOf(await judged({ workload: 'echo' }, history, rejected)), undefined);
     assert.equal(kindOf(await judged({ challenge: '1' }, history, ignored)), undefined);
   });
+
+  it('spares some responses, unless the challenge needs every operation to succeed', async () => {
+    const rest = {
+      warnings: [message('maelstrom.discards', { node: 'n0', what: 'a', count: 1, first: '{}' })],
+    };
+    for (const challenge of ['1', '2', '6a'])
+      assert.equal(kindOf(await judged({ challenge }, [], rest)), 'malformed-message', challenge);
+    for (const challenge of ['3b', '4', '5a'])
+      assert.equal(kindOf(await judged({ challenge }, [], rest)), undefined, challenge);
+  });
 });
 
 describe("Maelstrom's rule for final reads", () => {
@@ -126,6 +136,19 @@ describe("Maelstrom's rule for final reads", () => {
       judged({ challenge: '3b' }, historyOf('set', [{ f: 'add', input: 0 }, ...reads(first, [0])]));
     assert.equal(kindOf(await broadcast([])), 'stale-final-read');
     assert.equal((await broadcast([0])).valid, true);
+  });
+
+  it('says that Maelstrom may miss a value that only some nodes lack', async () => {
+    const warningsAfter = async (ofFirstNode: Json): Promise<string> => {
+      const firstRead = { f: 'read', output: ofFirstNode, afterSeconds: 11 };
+      const calls = [{ f: 'add', input: 0 }, firstRead, ...reads([], [0]).slice(1)];
+      return warningsOf(await judged({ challenge: '3b' }, historyOf('set', calls)));
+    };
+    assert.match(
+      await warningsAfter([0]),
+      /Maelstrom may pass this program: .* 1 of 2 nodes had every value/,
+    );
+    assert.doesNotMatch(await warningsAfter([]), /Maelstrom may pass/);
   });
 
   it('gives no time of convergence, which the wait hides', async () => {

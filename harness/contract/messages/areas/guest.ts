@@ -18,6 +18,10 @@ export const guestMessages = {
     en: () => 'a message has no "body" object',
     es: () => 'un mensaje no tiene el objeto "body"',
   }),
+  'stdout-empty-line': entry({
+    en: () => 'stdout has an empty line; end each message with one newline, not two',
+    es: () => 'stdout tiene una línea vacía; termina cada mensaje con un solo salto de línea, no con dos',
+  }),
   'message-without-src': entry({
     en: () => 'a message has no "src" that names a node or a client',
     es: () => 'un mensaje no tiene un "src" que nombre a un nodo o a un cliente',

@@ -8,6 +8,12 @@ export const maelstromMessages = {
     es: ({ what, count, first }) =>
       `Maelstrom rechaza ${count} ${count === 1 ? 'mensaje' : 'mensajes'}: ${what}. Primer ejemplo: ${first}`,
   }),
+  'maelstrom.discards': entry<Texts<'node' | 'what' | 'count' | 'first'>>({
+    en: ({ what, count, first }) =>
+      `Maelstrom rejects ${count} ${count === 1 ? 'response' : 'responses'}, and counts each as a failed operation: ${what}. First example: ${first}`,
+    es: ({ what, count, first }) =>
+      `Maelstrom rechaza ${count} ${count === 1 ? 'respuesta' : 'respuestas'}, y cuenta cada una como una operación fallida: ${what}. Primer ejemplo: ${first}`,
+  }),
   'maelstrom.exchange': entry<Texts<'node' | 'request' | 'response'>>({
     en: ({ node, request, response }) => `${node} was sent ${request} and answered ${response}`,
     es: ({ node, request, response }) => `${node} recibió ${request} y respondió ${response}`,
@@ -51,9 +57,9 @@ export const maelstromMessages = {
   }),
   'maelstrom.final-read': entry<Texts<'seconds' | 'problem'>>({
     en: ({ seconds, problem }) =>
-      `Maelstrom waits ${seconds} s after the last request and fault, and then accepts no stale read. After that wait, ${problem}`,
+      `Maelstrom waits ${seconds} s after the last request and fault, and then reads each node once. After that wait, ${problem}`,
     es: ({ seconds, problem }) =>
-      `Maelstrom espera ${seconds} s tras la última solicitud y el último fallo, y después no acepta lecturas obsoletas. Tras esa espera, ${problem}`,
+      `Maelstrom espera ${seconds} s tras la última solicitud y el último fallo, y después lee cada nodo una vez. Tras esa espera, ${problem}`,
   }),
   'maelstrom.wrong-sum': entry<Texts<'node' | 'value' | 'sum'>>({
     en: ({ node, value, sum }) =>
@@ -93,6 +99,12 @@ export const maelstromMessages = {
     en: () => 'it checks only that the final reads have every acknowledged update, which they did',
     es: () =>
       'solo comprueba que las lecturas finales tengan todas las actualizaciones confirmadas, y las tenían',
+  }),
+  'maelstrom.untried-nodes': entry<Texts<'complete' | 'all'>>({
+    en: ({ complete, all }) =>
+      `it notices a missing value only at the node that it happens to read last, and ${complete} of ${all} nodes had every value`,
+    es: ({ complete, all }) =>
+      `solo nota que falta un valor en el nodo que le toca leer al final, y ${complete} de ${all} nodos tenían todos los valores`,
   }),
   'maelstrom.harder': entry<Texts<'why'>>({
     en: ({ why }) => `this run tried more than Maelstrom does: ${why}`,

@@ -110,12 +110,13 @@ export type SupervisorMessage =
   | { readonly kind: 'exited'; readonly exit: Exit };
 
 /**
- * Splits a stream of chunks into lines and calls `onLine` for each. A line longer than `lengthMax` may arrive in
- * pieces.
+ * Splits a stream of chunks into lines and calls `onLine` for each that is not empty. A line longer than `lengthMax`
+ * may arrive in pieces.
  */
 export function lineReader(
   onLine: (line: string) => void,
   lengthMax: number = Infinity,
+  onEmptyLine?: () => void,
 ): (chunk: string) => void {
   let partial = '';
   return (chunk) => {
@@ -126,7 +127,10 @@ export function lineReader(
     }
     const lines = (partial + chunk).split('\n');
     partial = lines.length === 1 ? '' : (lines.pop() ?? '');
-    for (const line of lines) if (line !== '') onLine(line);
+    for (const line of lines) {
+      if (line === '') onEmptyLine?.();
+      else onLine(line);
+    }
   };
 }
 

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { PassThrough } from 'node:stream';
 import { openLink } from '../../../../harness/contract/runtime.ts';
 import { RealTime } from '../../../../harness/runtime/process/links/realTime.ts';
 import type { ClientResponse } from '../../../../harness/runtime/switchboard/message.ts';
+import { attachProcess } from '../../../../harness/runtime/switchboard/pipes.ts';
 import { Switchboard } from '../../../../harness/runtime/switchboard/switchboard.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
@@ -120,6 +123,22 @@ describe('the switchboard', () => {
       assert.deepEqual(
         Object.values(board.report().problems).map(({ what, rejectedFrom }) => [what.code, rejectedFrom]),
         code === undefined ? [] : [[code, n1]],
+      );
+    });
+
+  const valid = '{"src":"n2","dest":"n1","body":{}}';
+  for (const [title, output, expected] of [
+    ['accepts output that ends with a newline', `${valid}\n`, []],
+    ['rejects an empty line, as Maelstrom does', `${valid}\n\n`, [['stdout-empty-line', n2]]],
+    ['does not reject the half line of a killed node', `${valid}\n{"src":`, [['stdout-not-json', undefined]]],
+  ] as const)
+    it(title, async () => {
+      const stdout = new PassThrough();
+      attachProcess(board, n2, new PassThrough(), stdout);
+      await once(stdout.end(output), 'end');
+      assert.deepEqual(
+        Object.values(board.report().problems).map(({ what, rejectedFrom }) => [what.code, rejectedFrom]),
+        expected,
       );
     });
 
