@@ -2,7 +2,7 @@
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { Op } from '../contract/event.ts';
 import { functionNamed } from '../contract/functionName.ts';
-import { distinct, joined, phraseOf, withCoded } from '../contract/messages/index.ts';
+import { distinct, joined, message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { InternalFailure } from '../contract/results.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { ProgramError } from '../contract/exit.ts';
@@ -13,6 +13,7 @@ import { DebuggedRun } from './replay/debuggedRun.ts';
 import { requireScratchSpace } from '../guests/python/language.ts';
 import { ProgramSimulator, type ProgramSetup } from '../guests/simulateProgram.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
+import { dataDirectory } from '../guests/virtualProcess.ts';
 import { Watchdog } from '../guests/watchdog.ts';
 import { quietPersonality } from '../simulator/personality.ts';
 import type { CallLimit, RunSetup, Simulated } from '../simulator/simulation.ts';
@@ -182,12 +183,16 @@ function hasServedTwoKinds(history: readonly Op[]): boolean {
 }
 
 function startError(failure: InternalFailure, { warnings = [], caveats = [] }: Simulated): ProgramError {
-  const lines = [phraseOf(failure, failure.explanation), ...distinct([...warnings, ...caveats])];
+  const output = failure.explanation;
+  // The program's author never wrote this path, if it comes from HOME.
+  const lacksFile = /no such file/i.test(output) && output.includes(`${dataDirectory}/`);
+  const hints = lacksFile ? [message('simulated-home', { folder: dataDirectory })] : [];
+  const lines = [phraseOf(failure, output), ...distinct([...warnings, ...caveats]), ...hints];
   return new ProgramError(
     withCoded({
       kind: 'start',
       explanation: joined(lines, '\n  '),
-      failure: { ending: { kind: 'unknown' }, output: failure.explanation },
+      failure: { ending: { kind: 'unknown' }, output },
     }),
   );
 }

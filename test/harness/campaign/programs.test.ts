@@ -155,6 +155,11 @@ describe('simulating a program', function () {
     });
   });
 
+  it('says what HOME is if a program misses a folder there', async () => {
+    const start = "import { writeFileSync } from 'node:fs'; writeFileSync('/data/logs/node.log', '');";
+    await assert.rejects(simulate(echo('home', '', start)), /no such file[^]*HOME is its own folder \/data/);
+  });
+
   it('finds a missing fsync under power loss, but not under kills', async () => {
     const kinds = async (submission: string, fault: string): Promise<unknown[]> => {
       const schedule = join(folder, 'schedule.json');

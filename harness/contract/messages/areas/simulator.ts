@@ -230,6 +230,12 @@ export const simulatorMessages = {
       `${node} no respondió a tiempo a ninguna de sus últimas ${count} peticiones. La primera fue ${first}.` +
       (before === null ? '' : ` Su último éxito fue ${before}.`),
   }),
+  'simulated-home': entry<Texts<'folder'>>({
+    en: ({ folder }) =>
+      `a simulated node's HOME is its own folder ${folder}, which has none of your files. Let the program create the folders that it needs`,
+    es: ({ folder }) =>
+      `el HOME de un nodo simulado es su propia carpeta ${folder}, que no tiene ninguno de tus archivos. Haz que el programa cree las carpetas que necesita`,
+  }),
   'seed-not-stored': entry<Texts<'seed'>>({
     en: ({ seed }) => `seed ${seed} was not stored`,
     es: ({ seed }) => `no se guardó la semilla ${seed}`,
