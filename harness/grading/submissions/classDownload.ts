@@ -45,7 +45,10 @@ export async function findSubmissions(paths: readonly string[], search: Search):
   const all = await findAmong(opened, search, isOnlyPath);
   const leftOver = all.flatMap((found) => found.leftOver);
   return {
-    submissions: withUniqueNames(all.flatMap(({ submissions }) => submissions)),
+    submissions: withUniqueNames(
+      all.flatMap(({ submissions }) => submissions),
+      process.platform !== 'linux',
+    ),
     leftOver: leftOver.sort((one, next) => compareNames(one.name, next.name)),
     files: all.reduce((sum, { used }) => sum + used, leftOver.length),
   };

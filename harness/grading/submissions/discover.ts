@@ -158,7 +158,7 @@ function distinct(found: readonly SubmissionSource[]): readonly SubmissionSource
  */
 export function withUniqueNames(
   found: readonly SubmissionSource[],
-  ignoresCase = process.platform !== 'linux',
+  ignoresCase = false,
 ): readonly SubmissionSource[] {
   const keyOf = (name: string): string => (ignoresCase ? name.normalize().toLowerCase() : name);
   const count = (name: string): number => found.filter((other) => keyOf(other.name) === keyOf(name)).length;
