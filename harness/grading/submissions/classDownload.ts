@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
+import { type as systemName } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import type { LeftOver } from '../../contract/grading.ts';
@@ -47,7 +48,7 @@ export async function findSubmissions(paths: readonly string[], search: Search):
   return {
     submissions: withUniqueNames(
       all.flatMap(({ submissions }) => submissions),
-      process.platform !== 'linux',
+      systemName() !== 'Linux',
     ),
     leftOver: leftOver.sort((one, next) => compareNames(one.name, next.name)),
     files: all.reduce((sum, { used }) => sum + used, leftOver.length),
