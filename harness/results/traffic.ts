@@ -10,11 +10,17 @@ import type { Results, Traffic } from '../contract/results.ts';
 export function trafficOf({ valid, probes, operations, checkers }: Results): Traffic {
   const { ok, fail, info } = operations;
   const all = ok + fail + info;
-  const { stableLatencyMsP50: median, stableLatencyMsP100: most } = checkers['set-full']?.stats ?? {};
+  const {
+    attempts,
+    stableLatencyMsP50: median,
+    stableLatencyMsP100: most,
+  } = checkers['set-full']?.stats ?? {};
+  // Half of Maelstrom's operations on a set are additions. Here, if those are slow, clients that only read take their turns.
+  const counted = typeof attempts === 'number' && attempts > 0 ? Math.min(all, 2 * attempts) : all;
   // After a violation, some values may never have reached every node.
   const measured = valid !== false && typeof median === 'number' && typeof most === 'number';
   return {
-    messagesPerOperation: all === 0 ? null : (probes['messages-passed'] ?? 0) / all,
+    messagesPerOperation: all === 0 ? null : (probes['messages-passed'] ?? 0) / counted,
     spreadMs: measured ? { median, max: most } : null,
     availability: all === 0 ? null : ok / all,
   };

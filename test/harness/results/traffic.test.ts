@@ -44,6 +44,14 @@ describe('challenge metrics', () => {
     });
   });
 
+  it('count at most one read for each broadcast, so that slow broadcasts do not look cheap', () => {
+    const withAttempts = (attempts: number): number | null =>
+      trafficOf({ ...results, checkers: { 'set-full': { stats: { attempts } } } } as unknown as Results)
+        .messagesPerOperation;
+    const { ok, fail, info } = results.operations;
+    assert.deepEqual([withAttempts((ok + fail + info) / 10), withAttempts(ok)], [125, 25]);
+  });
+
   it('are checked against thresholds with units', () => {
     assert.deepEqual(
       missed('msgs-per-op>30', 'median-latency>=400ms', 'max-latency > 1s', 'availability<99%'),
