@@ -95,7 +95,7 @@ const search = { first: 101, last: 112, failures: 2 };
 const revisions = [2, 3] as const;
 
 /** By model: how many runs must get an exact cause, so that silence cannot pass. The planted bugs' are by revision. */
-const exactMin = {
+const exactMin: Readonly<Record<string, { bugs: Record<2 | 3, number>; catalogue: number }>> = {
   raft: { bugs: { 2: 16, 3: 14 }, catalogue: 6 },
   'leader-follower': { bugs: { 2: 14, 3: 8 }, catalogue: 4 },
   quorum: { bugs: { 2: 10, 3: 10 }, catalogue: 12 },
