@@ -70,7 +70,7 @@ describe('the example for Raft labs', function () {
     needsGo(this);
     write(folder(), lab2026);
     const { stdout, stderr } = await simulate(folder(), 'diverges');
-    assert.match(stdout + stderr, /: state-machine-safety\n.*applied "another"/);
+    assert.match(stdout + stderr, /: violates state-machine-safety\n.*applied "another"/);
     assert.deepEqual(read(folder()), lab2026);
   });
 
