@@ -6,6 +6,7 @@ import os
 import sys
 import traceback
 from types import TracebackType
+from typing import Any, cast
 
 from . import patching
 
@@ -37,7 +38,7 @@ def describe(error: BaseException) -> str:
     stack = list(traceback.extract_tb(error.__traceback__))
     # Python has groups since 3.11.
     while isinstance(error, getattr(builtins, "BaseExceptionGroup", ())):
-        error = error.exceptions[0]
+        error = cast(Any, error).exceptions[0]
         stack += traceback.extract_tb(error.__traceback__)
     frames = [one for one in stack if patching.is_own_file(one.filename)]
     places = [f"  at {shown_path(one.filename)}:{one.lineno} in {one.name}: {one.line}" for one in frames]
