@@ -208,7 +208,7 @@ describe('the tally', () => {
     const { failures, unknown, vacuous, operations, probes, firstUnknown } = sum(trials);
     assert.deepEqual(
       [failures.length, unknown, vacuous, operations, probes, firstUnknown],
-      [1, 1, 1, 40, { elections: 4 }, { seed: 4, reason: 'why' }],
+      [1, 1, 1, 40, { elections: 4 }, { seed: 4, profile: 'swarm', reason: 'why' }],
     );
   });
 
