@@ -15,6 +15,7 @@ import type { Layout } from './drawFaults.ts';
 import type { Actions } from './drawRequests.ts';
 import { drawSizes } from './drawSizes.ts';
 import type { Episode } from './episode.ts';
+import { FailingRequestEpisode } from './failingRequestEpisode.ts';
 import { planFaults } from './faultPlan.ts';
 import { LateMessageEpisode } from './lateMessageEpisode.ts';
 import { MixedEpisode } from './mixedEpisode.ts';
@@ -73,6 +74,7 @@ function overlaidRun(statement: Statement, layout: Layout, turn: number, prng: P
     new OverlaidEpisode('c', { ...first, atStartUp }, statement, layout, prng.fork('first')),
     new OverlaidEpisode('d', second, statement, layout, prng.fork('second')),
     new MixedEpisode('a', statement, layout, prng.fork('0')),
+    new FailingRequestEpisode('e', statement, layout, prng.fork('failing')),
   ];
 }
 

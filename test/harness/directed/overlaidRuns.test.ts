@@ -80,6 +80,16 @@ for (const unit of unitNames)
       assert(skews.flat().every(({ offsetMs = 0 }) => offsetMs > 0 && offsetMs <= 3_600_000));
     });
 
+    if (statement.levels?.includes('ALL'))
+      it('write a key while a request for it waits for a silent node', () => {
+        const episodes = runsOf().map((run) => requestsIn(run).filter(({ key }) => key === 'e1'));
+        for (const [, failing, overtaking] of episodes) {
+          assert.deepEqual([failing!.level, overtaking!.level], ['ALL', 'QUORUM']);
+          assert.deepEqual([overtaking!.send, overtaking!.at], ['write', failing!.at]);
+        }
+        assert.deepEqual(new Set(episodes.map(([, failing]) => failing!.send)), new Set(['write', 'read']));
+      });
+
     it('have only the faults of the statement, whatever its tests do', () => {
       const faults = changesIn(runsOf().flat()).flatMap((change) => change.faults);
       for (const { start, delayMs = 0 } of faults)

@@ -97,6 +97,17 @@
     - replace: 'max(found, key=lambda copy: copy["timestamp"])'
       with: 'max(found, key=lambda copy: copy["value"])'
 
+- name: undoes-refused-write
+  description:
+    en: restores the old value when a write fails, although a newer one has arrived meanwhile
+    es: restaura el valor anterior cuando falla una escritura, aunque entretanto haya llegado uno más reciente
+  must: [reads]
+  edits:
+    - replace: "    store(record)\n    others ="
+      with: "    before = load(record[\"key\"])\n    store(record)\n    others ="
+    - replace: "len(confirmed) < others:\n"
+      with: "len(confirmed) < others:\n        if before:\n            records[record[\"key\"]] = before\n"
+
 - name: reads-without-quorum
   description:
     en: responds to a read with whatever copies it got
