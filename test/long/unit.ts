@@ -13,6 +13,8 @@ export interface Unit {
   readonly file?: string;
   /** Two such units can run at once. */
   readonly usesOneCore?: true;
+  /** A release does not need it, so it runs only under `--budget` or by name. */
+  readonly isFurther?: true;
   /** It is one of many alike, of which the weekly run takes a sample. */
   readonly rotates?: boolean;
   /** The system packages or permissions that it needs and this machine lacks. */
