@@ -34,12 +34,12 @@ async function serve(request: RunRequest): Promise<WorkerResult> {
     return 'accepted';
   }
   if (trial !== undefined && 'start' in trial)
-    return (await import('./init/demonstration/watch.ts')).watch(trial, stop.signal);
+    return (await import('./init/index.ts')).watch(trial, stop.signal);
   const settings = { ...given, network: networkFor(given) };
   const context = { signal: stop.signal, onProgress, launcher };
   if (isIsolated || settings.network !== 'netns') {
     const inside = { ...context, ...(isIsolated && { runOnHost }) };
-    if (trial !== undefined) return (await import('./init/trial.ts')).tryProgram(settings, trial, inside);
+    if (trial !== undefined) return (await import('./init/index.ts')).tryProgram(settings, trial, inside);
     const { run } = await import('./engine/run.ts');
     try {
       return await run(settings, { ...inside, whyRestarted, mayMove: given.network === undefined });

@@ -24,6 +24,15 @@ function importsOf(file: string): { target: string; typeOnly: boolean }[] {
   }));
 }
 
+/** The own files that a file names in `import(…)`. */
+function lateImportsOf(file: string): string[] {
+  const found = textOf(file).matchAll(/\bimport\(\s*'(\.[^']+)'/g);
+  return [...found].map(([, path = '']) => normalize(join(dirname(file), path)));
+}
+
+/** The parts that the core does without. Each has one entry file. */
+const builtOnTop = modules('grading', 'bench', 'init', 'playground');
+
 /** The lowest layers, which both the reference models and the harness build on. */
 const shared = modules('base', 'contract');
 
@@ -345,6 +354,18 @@ describe('the tree is tidy', () => {
     });
     assert.deepEqual(wrong, []);
   });
+
+  for (const part of builtOnTop)
+    it(`other source enters ${part} only through its index.ts`, () => {
+      const wrong = files
+        .filter((file) => !file.startsWith(part))
+        .flatMap((file) =>
+          [...importsOf(file).map(({ target }) => target), ...lateImportsOf(file)]
+            .filter((target) => target.startsWith(part) && target !== `${part}index.ts`)
+            .map((target) => `${file} imports ${target}`),
+        );
+      assert.deepEqual(wrong, []);
+    });
 
   it('there are no import cycles', () => {
     assert.deepEqual(

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { release } from '../build/release.ts';
 import type { Language } from '../contract/language.ts';
 import { message, phraseIn, type Phrase } from '../contract/messages/index.ts';
-import { versionIn } from '../grading/handout/versionLine.ts';
+import { versionIn } from '../targets/submission/versionLine.ts';
 import { printNote } from './terminal.ts';
 
 interface Flags {

@@ -5,10 +5,18 @@ import { legible } from '../../reports/data/text.ts';
 import { exitCodes, ProgramError, UsageError } from '../contract/exit.ts';
 import { loadAdapter } from '../targets/submission/adapter.ts';
 import { shellQuote } from '../text/shellQuote.ts';
-import { manifestToCreate, tryAndWrite, type InitResult } from '../init/init.ts';
-import { demonstratedDraft } from '../init/demonstration/demonstrate.ts';
-import { composeFileIn, draftOf, type Draft, type InitSettings } from '../init/draft.ts';
-import { isUneditedDraft, resumedDraft } from '../init/earlierAttempt.ts';
+import {
+  composeFileIn,
+  demonstratedDraft,
+  draftOf,
+  isUneditedDraft,
+  manifestToCreate,
+  resumedDraft,
+  tryAndWrite,
+  type Draft,
+  type InitResult,
+  type InitSettings,
+} from '../init/index.ts';
 import type { Language } from '../contract/language.ts';
 import { commandIn } from '../text/commandIn.ts';
 import { joined, message, phrase, phraseIn, withCoded, type Phrase } from '../contract/messages/index.ts';

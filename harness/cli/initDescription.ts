@@ -6,18 +6,24 @@ import { Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
 import type { Language } from '../contract/language.ts';
 import { joined, message, phrase, phraseIn, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Manifest } from '../contract/submission.ts';
-import { draftName } from '../grading/submissions/description.ts';
-import { reservedFor } from '../grading/submissions/descriptionFields.ts';
 import {
+  draftName,
+  namesIn,
+  reservedFor,
   whyNotWorking,
   withDrafting,
   type Drafting,
   type DraftingOptions,
-} from '../grading/submissions/drafting.ts';
-import { namesIn } from '../grading/submissions/folders.ts';
-import { composeFileIn, type Draft, type InitSettings } from '../init/draft.ts';
-import { isUneditedDraft, markedAsDraft } from '../init/earlierAttempt.ts';
-import { tryAndWrite, writeManifest } from '../init/init.ts';
+} from '../grading/index.ts';
+import {
+  composeFileIn,
+  isUneditedDraft,
+  markedAsDraft,
+  tryAndWrite,
+  writeManifest,
+  type Draft,
+  type InitSettings,
+} from '../init/index.ts';
 import { isFile, manifestName } from '../targets/submission/manifestFile.ts';
 import { commandIn } from '../text/commandIn.ts';
 import { completed } from './initQuestions.ts';

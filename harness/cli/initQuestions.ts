@@ -1,10 +1,14 @@
 /** What `ordeal init` asks on a terminal, and what it says instead without one. */
 import { createInterface } from 'node:readline/promises';
 import { Interrupted, UsageError } from '../contract/exit.ts';
-import { offeredModels, promiseOf } from '../init/claims.ts';
-import { suggestionIn, type Suggestion } from '../init/demonstration/readme.ts';
-import type { InitSettings } from '../init/draft.ts';
-import { Project } from '../init/project.ts';
+import {
+  offeredModels,
+  Project,
+  promiseOf,
+  suggestionIn,
+  type InitSettings,
+  type Suggestion,
+} from '../init/index.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import type { Language } from '../contract/language.ts';
 import { joined, message, phraseIn, type Phrase } from '../contract/messages/index.ts';

@@ -19,12 +19,12 @@ import { dialects } from '../targets/maelstrom/dialects.ts';
 import { topologies } from '../targets/maelstrom/topology.ts';
 import { metricNames } from '../results/traffic.ts';
 import { choose } from '../text/choice.ts';
-import { modelTexts } from '../playground/modelTexts.ts';
+import { modelTexts } from '../playground/index.ts';
 import { localized, phraseIn } from '../contract/messages/index.ts';
 import type { Language } from '../contract/language.ts';
 import type { Registry } from './listEs.ts';
+import type * as listUnits from './listUnits.ts';
 import { listWords, type ListWords } from './listWords.ts';
-import { listedUnits, unitLines } from './listUnits.ts';
 import { flag } from './sharedFlags.ts';
 import { spelled } from './spelling.ts';
 import { workloadLines, workloadsOf, workloadTable } from '../engine/workloadSupport.ts';
@@ -79,8 +79,8 @@ function describeDatabase(database: Database, words: ListWords): string[] {
 }
 
 /** Throws UsageError for an unknown name. */
-function descriptionOf(name: string, words: ListWords): string {
-  if (Object.hasOwn(topics, name)) return topics[name]!(words).join('\n');
+async function descriptionOf(name: string, words: ListWords): Promise<string> {
+  if (Object.hasOwn(topics, name)) return (await topics[name]!(words)).join('\n');
   const database = databases.find((one) => one.name === name);
   const lines =
     database === undefined
@@ -101,8 +101,15 @@ function named(
   return items.map((item) => `  ${item.name}: ${words.meaning(registry, item.name, item.meaning)}`);
 }
 
+/** It loads all of grading, so it waits until it is needed: `jepsen` has this command too. */
+function loadUnits(): Promise<typeof listUnits> {
+  return import('./listUnits.ts');
+}
+
+type Topic = (words: ListWords) => readonly string[] | Promise<readonly string[]>;
+
 /** The lines of each part of the list, by the name that selects it. */
-const topics: Readonly<Record<string, (words: ListWords) => readonly string[]>> = {
+const topics: Readonly<Record<string, Topic>> = {
   models: (words) => [words.models, ...models.flatMap((model) => describeModel(model, words))],
   workloads: (words) => [
     words.workloads,
@@ -114,7 +121,7 @@ const topics: Readonly<Record<string, (words: ListWords) => readonly string[]>> 
     `${words.faults} (${words.byDefault}: ${faultsDefault.join(', ')}, ${words.unlessUnclaimed})`,
     ...named('faults', faults, words),
   ],
-  units: (words) => unitLines(words.language),
+  units: async (words) => (await loadUnits()).unitLines(words.language),
   tests: (words) => [
     words.tests,
     ...directedTests.map(
@@ -137,13 +144,9 @@ const topics: Readonly<Record<string, (words: ListWords) => readonly string[]>> 
   networks: (words) => [words.networks, `  ${words.networkForms}`],
 };
 
-export function wholeList(words: ListWords): string {
-  return [
-    ...Object.values(topics).flatMap((lines) => lines(words)),
-    words.programs,
-    `  --submission DIR: ${words.submission}`,
-    '',
-  ].join('\n');
+export async function wholeList(words: ListWords): Promise<string> {
+  const parts = await Promise.all(Object.values(topics).map(async (lines) => lines(words)));
+  return [...parts.flat(), words.programs, `  --submission DIR: ${words.submission}`, ''].join('\n');
 }
 
 /** The description of a level, taken from the first checker that supports it. */
@@ -155,7 +158,7 @@ function meaningOf(level: Guarantee): string {
   return first ?? '';
 }
 
-function asJson(): unknown {
+async function asJson(): Promise<unknown> {
   const model = (model: NodeModel): unknown => ({
     name: model.name,
     summary: model.summary,
@@ -177,7 +180,7 @@ function asJson(): unknown {
     judged: workloadTable(models),
     faults: faults.map(plain),
     tests: directedTests,
-    units: listedUnits('en'),
+    units: (await loadUnits()).listedUnits('en'),
     specs: specs.map(plain),
     guarantees,
   };
@@ -188,11 +191,11 @@ export function listCommand(): Command {
     .description('List models, options, bugs, workloads, faults and guarantees')
     .argument('[name]', `show only this model or database, or: ${Object.keys(topics).join(', ')}`)
     .addOption(flag('json'))
-    .action((name: string | undefined, _: unknown, command: Command) => {
+    .action(async (name: string | undefined, _: unknown, command: Command) => {
       // In `jepsen list`, the parent parses the flag before this command sees it.
       const { json } = command.optsWithGlobals<{ json?: boolean }>();
       const words = listWords[command.opts<{ language: Language }>().language];
-      if (json) process.stdout.write(`${JSON.stringify(asJson())}\n`);
-      else print(spelled(name === undefined ? wholeList(words) : descriptionOf(name, words)));
+      if (json) process.stdout.write(`${JSON.stringify(await asJson())}\n`);
+      else print(spelled(await (name === undefined ? wholeList(words) : descriptionOf(name, words))));
     });
 }

@@ -1,8 +1,7 @@
 /** The part of `ordeal list` that names the built-in units. */
 import { textIn } from '../contract/grading.ts';
 import type { ByLanguage, Language } from '../contract/language.ts';
-import { loadRubric } from '../grading/rubrics/select.ts';
-import { builtInUnitFolder, courseUnits, unitNames } from '../grading/units/index.ts';
+import { builtInUnitFolder, courseUnits, loadRubric, unitNames } from '../grading/index.ts';
 
 interface ListedUnit {
   readonly name: string;

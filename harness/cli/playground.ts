@@ -5,7 +5,7 @@ import { Command } from 'commander';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import type { Language } from '../contract/language.ts';
 import { inEnglish } from '../contract/messages/index.ts';
-import { playgroundPage } from '../playground/page.ts';
+import { playgroundPage } from '../playground/index.ts';
 import { makeFolder } from '../store/makeFolder.ts';
 import { languageFlag } from './language.ts';
 import { flag } from './sharedFlags.ts';

@@ -16,8 +16,8 @@ import { Runner } from '../run/runner.ts';
 import { planRun, type Plan } from '../engine/plan.ts';
 import { withTemporaryFolder } from '../runtime/temporaryFolder.ts';
 import { referenceTarget } from '../targets/reference/target.ts';
-import { waitForLeader } from '../bench/processes/freshCluster.ts';
-import { median } from '../bench/statistics/median.ts';
+import { waitForLeader } from '../bench/index.ts';
+import { median } from '../base/median.ts';
 import { keyOf, mixedLoad, valueOf } from './mixedLoad.ts';
 
 export interface HarnessSettings {

@@ -8,7 +8,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { HarnessError, UsageError } from '../contract/exit.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { isExecutable } from '../runtime/netns/systemPath.ts';
-import { median } from '../bench/statistics/median.ts';
+import { median } from '../base/median.ts';
 import { timedProcess, type Times } from './timedProcess.ts';
 
 /** One process that checked all logs. */

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { exitCodes, HarnessError } from '../contract/exit.ts';
-import { median } from '../bench/statistics/median.ts';
+import { median } from '../base/median.ts';
 import { referenceCase, type SimAims, type SimCase } from './simCases.ts';
 import { timedProcess, type Times } from './timedProcess.ts';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { record, referenceSubject, shrinkSeed } from '../../harness/campaign/serve.ts';
-import { median } from '../../harness/bench/statistics/median.ts';
+import { median } from '../../harness/base/median.ts';
 import { runCommand } from '../command.ts';
 import { applyBlock, chapters, stepPattern } from '../e2e/tutorialPage.ts';
 import { pins } from '../nodes/pinnedBugs.ts';

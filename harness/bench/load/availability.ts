@@ -5,7 +5,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { FailureResults, Shares, SteadyState } from '../../contract/bench.ts';
 import { nsPerMs } from '../../contract/event.ts';
-import { wilson } from '../statistics/wilson.ts';
+import { wilson } from '../../base/wilson.ts';
 import type { LoadObserver, TimedOperation } from './loadPlan.ts';
 import type { Outage } from './outage.ts';
 import { samplesMin, shareOf } from '../statistics/samples.ts';

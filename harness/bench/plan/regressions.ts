@@ -16,10 +16,10 @@ import {
 import { usualTimeoutMs } from '../load/loadPlan.ts';
 import { holm } from '../statistics/holm.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
-import { median } from '../statistics/median.ts';
+import { median } from '../../base/median.ts';
 import { rankSum } from '../statistics/rankSum.ts';
 import { shareOf } from '../statistics/samples.ts';
-import { wilson } from '../statistics/wilson.ts';
+import { wilson } from '../../base/wilson.ts';
 import { pairsOf, type Pair, type Where } from './baseline.ts';
 
 const kinds = ['read', 'write'] as const;

@@ -8,7 +8,7 @@ import { RunTimes } from '../load/operationTimes.ts';
 import { LoadRun } from '../load/loadRun.ts';
 import type { Probed } from '../staleness/results.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
-import { median } from '../statistics/median.ts';
+import { median } from '../../base/median.ts';
 import { MachineWatch, type MachineState } from '../../runtime/process/machineWatch.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
 import type { BenchSystem } from '../system.ts';

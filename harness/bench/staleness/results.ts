@@ -1,7 +1,7 @@
 /** Combines probes, histories and the prediction into the staleness results of bench.json. */
 import type { Staleness } from '../../contract/bench.ts';
 import { isotonic } from '../statistics/isotonic.ts';
-import { wilson } from '../statistics/wilson.ts';
+import { wilson } from '../../base/wilson.ts';
 import type { Prediction } from './prediction.ts';
 import type { VersionsBehind } from './versions.ts';
 import { samplesMin } from '../statistics/samples.ts';

@@ -7,7 +7,7 @@
  */
 import type { Comparison, LoadRunResults } from '../../contract/bench.ts';
 import { holm } from './holm.ts';
-import { median } from './median.ts';
+import { median } from '../../base/median.ts';
 import { pairsMin, signFlips } from './signFlips.ts';
 
 /** With eight pairs the smallest p is 2 / 256: six comparisons can all be significant, seven could not. */

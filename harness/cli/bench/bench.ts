@@ -3,16 +3,19 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Command, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
-import { resumeCommand } from '../../bench/config.ts';
-import { defaultNetwork, keyChoices, mixes, programNetwork } from '../../bench/plan/setup.ts';
-import { benchJson } from '../../bench/results.ts';
 import {
+  benchJson,
   benchLimits,
+  defaultNetwork,
+  keyChoices,
+  mixes,
+  programNetwork,
+  resumeCommand,
   runBench,
   type BenchOptions,
   type BenchOutcome,
   type BenchProgress,
-} from '../../bench/runBench.ts';
+} from '../../bench/index.ts';
 import { namesOf } from '../../text/choice.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';

@@ -1,7 +1,7 @@
 /** A benchmark as test cases for `--reporter`. They fail exactly when the exit code reports a failure. */
 import { isBroken, measurementsOf } from '../../decision/findings.ts';
 import type { Case, Suite } from '../../../reports/ci/cases.ts';
-import type { BenchOutcome } from '../../bench/runBench.ts';
+import type { BenchOutcome } from '../../bench/index.ts';
 import type { SubjectResults } from '../../contract/bench.ts';
 
 /** One suite for each configuration, and one more if the benchmark ended early. */

@@ -6,7 +6,7 @@ import { predictionColumnsIn, predictionRows } from '../../../reports/bench/pred
 import { toleranceTables } from '../../../reports/bench/toleranceTables.ts';
 import { modeNames, viewOf, type BenchView, type SubjectView } from '../../../reports/bench/view.ts';
 import { listed, share, aligned } from '../../../reports/data/format.ts';
-import type { Assessment } from '../../bench/assessment.ts';
+import type { Assessment, Uncompared } from '../../bench/index.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
 import { defaultFailureProbability } from '../../decision/availability.ts';
 import { failedShare, loadFor, worstNodeDown } from '../../decision/findings.ts';
@@ -14,7 +14,6 @@ import type { Language } from '../../contract/language.ts';
 import { regionLines } from './regions.ts';
 import { roundedMs } from '../../../reports/bench/regionView.ts';
 import { benchWords } from './words.ts';
-import type { Uncompared } from '../../bench/plan/regressions.ts';
 
 /** What went wrong, and has to be said however short the output is. */
 export function problemLines({ subjects: views, results, language }: BenchView): readonly string[] {

@@ -6,10 +6,15 @@ import { isStudentPackage } from '../../build/teacherOnly.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { runLimits } from '../../contract/runOptions.ts';
-import { calibrate, type CalibrateOptions } from '../../grading/calibration/calibrate.ts';
-import { gradeMutants, type MutantOptions } from '../../grading/calibration/gradeMutants.ts';
-import { gradePairs, type PairOptions } from '../../grading/calibration/gradePairs.ts';
-import { failsCalibration } from '../../grading/calibration/gradeUnit.ts';
+import {
+  calibrate,
+  failsCalibration,
+  gradeMutants,
+  gradePairs,
+  type CalibrateOptions,
+  type MutantOptions,
+  type PairOptions,
+} from '../../grading/index.ts';
 import { wholeNumber } from '../flagValues.ts';
 import { addAlias, flag } from '../sharedFlags.ts';
 import { columnsOf, print } from '../terminal.ts';

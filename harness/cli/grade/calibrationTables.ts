@@ -1,9 +1,12 @@
 /** Formats a calibration as JSON or as Markdown tables: one row per item, one for the whole rubric, and the styles. */
-import { wilson } from '../../bench/statistics/wilson.ts';
-import type { Calibration } from '../../grading/calibration/calibrate.ts';
-import type { StyleGrade, StyleResults } from '../../grading/calibration/gradeStyles.ts';
-import type { UnitProgramGrade } from '../../grading/calibration/gradeUnit.ts';
-import type { ItemStats } from '../../grading/calibration/itemStats.ts';
+import { wilson } from '../../base/wilson.ts';
+import type {
+  Calibration,
+  ItemStats,
+  StyleGrade,
+  StyleResults,
+  UnitProgramGrade,
+} from '../../grading/index.ts';
 import { textIn, type Text } from '../../contract/grading.ts';
 import type { Language } from '../../contract/language.ts';
 import { calibrationWords, type CalibrationWords } from './calibrationWords.ts';

@@ -3,10 +3,8 @@ import { gradeWords } from '../../../reports/grade/words.ts';
 import type { ItemStatus } from '../../contract/grading.ts';
 import type { ByLanguage } from '../../contract/language.ts';
 import type { BugSpec } from '../../contract/system.ts';
-import type { PairGrade } from '../../grading/calibration/gradePairs.ts';
-import type { StyleGrade } from '../../grading/calibration/gradeStyles.ts';
-import { proxyPercentMax } from '../../grading/calibration/ranking.ts';
-import { modelsEs } from '../../playground/modelsEs.ts';
+import { proxyPercentMax, type PairGrade, type StyleGrade } from '../../grading/index.ts';
+import { modelsEs } from '../../playground/index.ts';
 import { stylesEs } from './stylesEs.ts';
 
 const english = {

@@ -4,7 +4,7 @@ import { headline, truncated } from '../../../reports/data/text.ts';
 import { accountOf } from '../../../reports/grade/reconciliation.ts';
 import { scaleText } from '../../../reports/grade/rosterWords.ts';
 import { toolLabel } from '../../contract/grading.ts';
-import type { DryRun, SubmissionPreview } from '../../grading/dryRun.ts';
+import type { DryRun, SubmissionPreview } from '../../grading/index.ts';
 import { formatRange } from '../workProgress.ts';
 import { plannedRange } from './timeLeft.ts';
 import { commandStart, widthOf } from '../wrap.ts';

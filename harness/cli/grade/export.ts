@@ -3,14 +3,14 @@ import { Command } from 'commander';
 import { studentPackageName } from '../../build/teacherOnly.ts';
 import type { Language } from '../../contract/language.ts';
 import { message, phraseIn } from '../../contract/messages/index.ts';
-import { containerSize } from '../../grading/exports/autograder.ts';
 import {
+  containerSize,
   exportAutograder,
+  exportStudentPackage,
+  requireStartingStarter,
   type AutograderOptions,
   type ExportedAutograder,
-} from '../../grading/exports/autograderZip.ts';
-import { requireStartingStarter } from '../../grading/exports/starterCheck.ts';
-import { exportStudentPackage } from '../../grading/exports/studentPackage.ts';
+} from '../../grading/index.ts';
 import { secondsWithUnit } from '../flagValues.ts';
 import { flag } from '../sharedFlags.ts';
 import { printNote } from '../terminal.ts';

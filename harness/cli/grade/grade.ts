@@ -6,16 +6,23 @@ import { jsonLine, truncated } from '../../../reports/data/text.ts';
 import { namesOf } from '../../text/choice.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
-import { decideGrades } from '../../grading/decisions/decide.ts';
-import { dryRun } from '../../grading/dryRun.ts';
-import { grade, type GradeOptions } from '../../grading/grade.ts';
+import {
+  checkHandedOut,
+  decideGrades,
+  dryRun,
+  grade,
+  handoutListing,
+  loadRubric,
+  mergeGrades,
+  rubricFolder,
+  rubricNames,
+  templateNames,
+  writeHandout,
+  type GradeOptions,
+  type GradingProgress,
+  type HandoutOptions,
+} from '../../grading/index.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
-import { checkHandedOut } from '../../grading/handedOut.ts';
-import { templateNames } from '../../grading/handout/handout.ts';
-import { handoutListing, writeHandout, type HandoutOptions } from '../../grading/handout/writeHandout.ts';
-import type { GradingProgress } from '../../grading/jobs.ts';
-import { mergeGrades } from '../../grading/merge.ts';
-import { loadRubric, rubricFolder, rubricNames } from '../../grading/rubrics/select.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { secondsWithUnit } from '../flagValues.ts';
 import { reporterFlag } from '../reporters.ts';

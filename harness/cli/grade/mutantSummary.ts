@@ -1,11 +1,6 @@
 /** Shows a sample of mutants: every diff in a dry run, and otherwise those that lost no point. */
 import type { Language } from '../../contract/language.ts';
-import type {
-  MutantGrade,
-  MutantOptions,
-  MutantSample,
-  SampledMutant,
-} from '../../grading/calibration/gradeMutants.ts';
+import type { MutantGrade, MutantOptions, MutantSample, SampledMutant } from '../../grading/index.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { spelled } from '../spelling.ts';

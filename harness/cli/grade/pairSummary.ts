@@ -1,6 +1,6 @@
 /** Shows the marks of a sample of pairs of mistakes. */
 import type { Language } from '../../contract/language.ts';
-import type { PairGrade, PairOptions, PairSample } from '../../grading/calibration/gradePairs.ts';
+import type { PairGrade, PairOptions, PairSample } from '../../grading/index.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { spelled } from '../spelling.ts';

@@ -2,7 +2,7 @@
 import { truncated } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
-import type { GradingProgress, JobOptions } from '../../grading/jobs.ts';
+import type { GradingProgress, JobOptions } from '../../grading/index.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { printNote } from '../terminal.ts';
 import { formatSeconds, WorkProgress } from '../workProgress.ts';

@@ -4,7 +4,7 @@ import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { isLanguage } from '../../contract/language.ts';
 import { errorIn } from '../../contract/messages/index.ts';
-import { readGradebook } from '../../grading/exports/gradeFolder.ts';
+import { readGradebook } from '../../grading/index.ts';
 import { isLanguageChosen } from '../language.ts';
 import type { GradeOutput } from './summary.ts';
 

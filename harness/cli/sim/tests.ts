@@ -9,7 +9,7 @@ import type { Validity } from '../../contract/verdict.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { SimOptions } from '../../campaign/simulate.ts';
 import { simulateTests, type TestResult } from '../../campaign/simulateTests.ts';
-import type { SelfCheck } from '../../grading/selfCheck.ts';
+import type { SelfCheck } from '../../grading/index.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { testsVerdict } from '../jepsen/testsVerdict.ts';
 import { type OutputFlags } from '../reporters.ts';
@@ -61,7 +61,7 @@ async function selfCheckFor(options: SimOptions): Promise<SelfCheck> {
   // A command that repeats a run of a search brings its statement among the rules.
   const followsRubric = test === 'all' || (test === searchName && options.rules === undefined);
   if (!followsRubric || submission === undefined) return { notes: [] };
-  const { planSelfCheck } = await import('../../grading/selfCheck.ts');
+  const { planSelfCheck } = await import('../../grading/index.ts');
   return planSelfCheck({ ...options, submission });
 }
 

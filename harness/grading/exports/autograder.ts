@@ -4,7 +4,7 @@
  */
 import type { Rubric } from '../../contract/grading.ts';
 import { rubricYaml } from '../handout/handout.ts';
-import { versionLine } from '../handout/versionLine.ts';
+import { versionLine } from '../../targets/submission/versionLine.ts';
 import { exportedRubric } from '../rubrics/teacherFiles.ts';
 import { imageToolchain } from './imageToolchain.ts';
 import { starterPaths, starterRubric } from './starterCheck.ts';

@@ -4,7 +4,7 @@ import type { ProgramRules, Rubric, ToolVersion } from '../../contract/grading.t
 import { manifestFiles, type Files } from '../rubrics/teacherFiles.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { readme } from './readme.ts';
-import { versionLine } from './versionLine.ts';
+import { versionLine } from '../../targets/submission/versionLine.ts';
 
 export interface HandoutSpec {
   readonly rubric: Rubric;

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { HarnessError } from '../../contract/exit.ts';
 import type { BenchCase, Measured, CasePaths, RoundRequest } from './benchCase.ts';
-import { median } from '../../bench/statistics/median.ts';
+import { median } from '../../base/median.ts';
 
 /** The summary of a case's rounds. `milliseconds` is sorted in ascending order. */
 export interface CaseSummary {

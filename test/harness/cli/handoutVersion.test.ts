@@ -6,7 +6,7 @@ import { release } from '../../../harness/build/release.ts';
 import { versionWarning } from '../../../harness/cli/handoutVersion.ts';
 import { phraseIn } from '../../../harness/contract/messages/index.ts';
 import { autograder } from '../../../harness/grading/exports/autograder.ts';
-import { versionIn } from '../../../harness/grading/handout/versionLine.ts';
+import { versionIn } from '../../../harness/targets/submission/versionLine.ts';
 import { writeHandout } from '../../../harness/grading/handout/writeHandout.ts';
 import { loadRubric } from '../../../harness/grading/rubrics/select.ts';
 import { runCommand } from '../../command.ts';

@@ -70,9 +70,9 @@ describe('--language', () => {
 });
 
 describe('Spanish', () => {
-  it('covers every line of list', () => {
-    const spanish = wholeList(listWords.es);
-    const english = new Set(wholeList(listWords.en).split('\n'));
+  it('covers every line of list', async () => {
+    const spanish = await wholeList(listWords.es);
+    const english = new Set((await wholeList(listWords.en)).split('\n'));
     const prose = / [a-z]+ [a-z]+ /;
     assert.deepEqual(
       spanish.split('\n').filter((line) => english.has(line) && prose.test(line)),

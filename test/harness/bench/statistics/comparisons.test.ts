@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { comparisonsOf, type Compared } from '../../../../harness/bench/statistics/comparisons.ts';
 import { holm } from '../../../../harness/bench/statistics/holm.ts';
-import { median } from '../../../../harness/bench/statistics/median.ts';
+import { median } from '../../../../harness/base/median.ts';
 import { signFlips } from '../../../../harness/bench/statistics/signFlips.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 

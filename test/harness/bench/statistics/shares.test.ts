@@ -1,7 +1,7 @@
 /** Confidence intervals of proportions, and isotonic regression. */
 import assert from 'node:assert/strict';
 import { isotonic } from '../../../../harness/bench/statistics/isotonic.ts';
-import { wilson } from '../../../../harness/bench/statistics/wilson.ts';
+import { wilson } from '../../../../harness/base/wilson.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 
 describe('the Wilson interval', () => {
