@@ -60,7 +60,10 @@ function isUniform(rows: readonly Row[], at: number): boolean {
   return rows.length > 1 && rows.every((row) => row[at] === rows[0]![at]);
 }
 
-/** Whether a sparse row above the headings is no title: it heads a column that they leave out, or tells equal ones apart. */
+/**
+ * Whether `upper` is the first row of a two-row header, and not a title such as `Grades 2026`. It is if it names a column whose cell in
+ * `lower` is empty, or if it tells equal headings apart, as `Lab 1` and `Lab 2` do above `Points` and `Points`.
+ */
 function completesHeader(upper: Row, lower: Row, students: readonly Row[]): boolean {
   const headsColumn = (at: number): boolean =>
     isFilled(upper[at]) && !isFilled(lower[at]) && students.some((row) => isFilled(row[at]));

@@ -1,7 +1,10 @@
 /**
- * Keeps a failed test from raising a mark by explaining other failures. Replicas may differ because they merge wrongly, or because
- * they never repair. A failed test of repair is a proof of the second mistake, and moves those violations to its own item (owners.ts).
- * But the program may have both mistakes. So it is also marked as if it had passed that test, and the lower mark counts.
+ * Keeps a failed test from raising a mark by explaining other failures. A "proof" here is such a failed test: it proves that the program
+ * has one particular mistake.
+ *
+ * For example, replicas may differ because they merge wrongly, or because they never repair. A failed test of repair proves the second
+ * mistake, and moves those violations to its own item (owners.ts). But the program may have both mistakes. So it is also marked as if
+ * it had passed that test, and the lower mark counts.
  */
 import type { ItemGrade, Rubric } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';

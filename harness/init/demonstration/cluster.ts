@@ -63,7 +63,11 @@ export function layoutOf(
   };
 }
 
-/** Each list has the next port of every process that speaks HTTP or gRPC on another. */
+/**
+ * The ports to try if the chosen ones serve no operations: one list for each attempt, with a port for each member. Only ports that
+ * speak HTTP or gRPC count, and a member without another keeps its chosen one. If 8001 and 8002 are chosen, and only the first
+ * member also listens on 9001, the result is `[[9001, 8002]]`.
+ */
 function otherPortsOf(
   members: readonly Member[],
   chosen: (member: Member) => Listener,
