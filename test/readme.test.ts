@@ -72,11 +72,11 @@ describe('the README', () => {
 
   const others = [...new Set(lines.slice(2))];
   // This repeats the README's first command, and the package is tested separately.
-  const first = 'npx --no-install ordeal jepsen --model raft';
+  const first = 'npm run jepsen -- --model raft';
   for (const line of others.filter((each) => isCommand(each) && each !== first)) {
     const args = argumentsOf(line);
     // CI runs these on a smaller grid or a fixed schedule: e2e/bench.test.ts, e2e/systems.test.ts and database/virtual.test.ts.
-    const isRepetition = line === 'npx --no-install ordeal bench' || args.includes('--system');
+    const isRepetition = line === 'npm run bench' || args.includes('--system');
     itLongUnless(!isRepetition)(line, async function (this: Mocha.Context) {
       if (args.includes('--system')) needs(this, await missingFor(args[args.indexOf('--system') + 1] ?? ''));
       if (args.includes('--maelstrom')) needs(this, missingProgram('python3'));
@@ -86,9 +86,7 @@ describe('the README', () => {
   }
 
   it('has no other commands except those that install the package, which is tested separately', () => {
-    const unexpected = others.filter(
-      (line) => !isCommand(line) && !/^npm (ci && npm pack|install)\b/.test(line),
-    );
+    const unexpected = others.filter((line) => !/^npm (run|ci && npm pack|install)\b/.test(line));
     assert.deepEqual(unexpected, []);
   });
 });
