@@ -5,16 +5,15 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { verify } from '../../harness/engine/verify.ts';
 import { startCommand, type CommandResult, type RunningCommand } from '../command.ts';
-import { isLong, itLong } from '../depth.ts';
+import { describeDeeper, itLong } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { temporaryFolder } from './folder.ts';
 import { writeHookedTest } from './hookedTest.ts';
 import { processesWith } from './processes.ts';
 
-/** A hook that never returns. A loop would use a core until the deadline, so only some hooks loop in every run. */
-const hang = isLong ? 'spin()' : 'block()';
-
-describe('the deadlines of hooks', () => {
+describeDeeper('the deadlines of hooks', (isDeep) => {
+  /** A hook that never returns. A loop would use a core until the deadline, so only some hooks loop in every run. */
+  const hang = isDeep ? 'spin()' : 'block()';
   const folder = temporaryFolder();
   const start = (args: readonly string[], seconds = 2): RunningCommand =>
     startCommand(args, { ...process.env, ORDEAL_HOOK_SECONDS: String(seconds) });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Op } from '../../harness/contract/event.ts';
 import { runTest } from '../../harness/engine/runTest.ts';
 import { simulate } from '../../harness/campaign/simulate.ts';
-import { isLong, itLong, itLongUnless } from '../depth.ts';
+import { itLong, itLongUnless } from '../depth.ts';
 
 /** The first node takes the writes and copies them to the others. `MODE` selects a peculiarity. */
 const source = `
@@ -116,11 +116,11 @@ describe("a program's first write and hidden replicas", function () {
 
   for (const [name, test] of Object.entries({ 'real processes': real, 'the simulator': simulated }))
     for (const [mode, valid] of Object.entries({
-      ...(isLong && { correct: true }),
+      correct: true,
       forgets: false,
       private: true,
     }))
-      itLongUnless(test === simulated || !valid)(
+      itLongUnless(mode !== 'correct' && (test === simulated || !valid))(
         `finds the ${mode} program behind a proxy ${valid ? 'valid' : 'diverged'} on ${name}`,
         async () => {
           const result = await test(program(mode, { proxy: { run } }));

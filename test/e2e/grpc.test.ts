@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { runCommand, startCommand } from '../command.ts';
-import { isLong, itLong } from '../depth.ts';
+import { itDeeper, itLong } from '../depth.ts';
 import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { eventually } from '../eventually.ts';
 
@@ -21,21 +21,25 @@ describe('over gRPC, end to end', () => {
     return { code, results: JSON.parse(stdout) as Printed };
   };
 
-  for (const [model, level, test] of [
+  for (const [model, level, define] of [
     ['raft', 'linearizable', it],
     ['eventual', 'convergence', itLong],
   ] as const)
-    test(`a correct ${model} is found valid under the default faults`, async () => {
-      const size = isLong ? [] : ['--nodes', '3', '--rate', '50'];
-      const { code, results } = await jepsen('--model', model, ...size, '--time-limit', '5', '--seed', '3');
-      assert.equal(code, 0, JSON.stringify([results.reasons, results.warnings]));
-      assert.equal(results.checkers[level]?.valid, true);
-      assert.ok(results.operations.ok > 10, `only ${results.operations.ok} acknowledged operations`);
-      assert.ok(results.faults['kill'] !== undefined && results.faults['partition'] !== undefined);
-      const config = JSON.parse(readFileSync(join(results.folder, 'config.json'), 'utf8')) as RunConfig;
-      assert.equal(config.options['transport'], 'grpc');
-      assert.match(results.repro, /--set transport=grpc/);
-    });
+    itDeeper(
+      `a correct ${model} is found valid under the default faults`,
+      async (isDeep) => {
+        const size = isDeep ? [] : ['--nodes', '3', '--rate', '50'];
+        const { code, results } = await jepsen('--model', model, ...size, '--time-limit', '5', '--seed', '3');
+        assert.equal(code, 0, JSON.stringify([results.reasons, results.warnings]));
+        assert.equal(results.checkers[level]?.valid, true);
+        assert.ok(results.operations.ok > 10, `only ${results.operations.ok} acknowledged operations`);
+        assert.ok(results.faults['kill'] !== undefined && results.faults['partition'] !== undefined);
+        const config = JSON.parse(readFileSync(join(results.folder, 'config.json'), 'utf8')) as RunConfig;
+        assert.equal(config.options['transport'], 'grpc');
+        assert.match(results.repro, /--set transport=grpc/);
+      },
+      define,
+    );
 
   it('an unsupported workload or transport is rejected before anything starts', async () => {
     const counter = ['--model', 'crdt', '--workload', 'counter', '--set', 'transport=grpc'];

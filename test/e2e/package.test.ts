@@ -274,6 +274,7 @@ describe('the installed package', () => {
 
   itLong('can be packed again, as for an autograder, without the bytecode cached by its runs', () => {
     const root = join(project, 'node_modules/ordeal');
+    assert.equal(ordeal('sim', '--model', 'raft', '--seeds', '1', '--no-store').code, 0);
     assert(readdirSync(join(root, 'dist/programs')).some((name) => name.endsWith('.code')));
     const pack = ['pack', '--dry-run', '--json', '--ignore-scripts', '--offline'];
     const packed = execFileSync('npm', pack, {

@@ -1,16 +1,16 @@
 /**
  * Follows the tutorial as a student would. The page is the only source of the code: the blocks of each language are applied,
- * in order, to the real hand-out, and its commands must print the verdicts that it quotes. Only the long run has the
- * page's rate and number of seeds, and tries every chapter.
+ * in order, to the real hand-out, and its commands must print the verdicts that it quotes. Only the long tests have the
+ * page's rate and number of seeds, and try every chapter.
  */
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { runCommand, type CommandResult } from '../command.ts';
-import { isLong } from '../depth.ts';
+import { itLong } from '../depth.ts';
 import { missingProgram, needs } from '../programs.ts';
+import { temporaryFolder } from './folder.ts';
 import { applyBlock, applyPythonBlock, chapters, introduction, stepPattern } from './tutorialPage.ts';
 
 /** The lines of a verdict that do not depend on timing: headline, cause, fix, guarantee and kinds of faults. */
@@ -21,7 +21,6 @@ function verdictIn(output: string): readonly string[] {
 
 /** A command of the page, or its quoted output, with less work. */
 function lightened(block: string): string {
-  if (isLong) return block;
   return block
     .replace('--time-limit', '--rate 30 $&')
     .replace('--seeds 4', '--seeds 1')
@@ -35,7 +34,7 @@ interface Path {
   readonly fence: string;
   readonly file: string;
   readonly apply: (program: string, block: string) => string;
-  /** The bounds of a slice of the chapters. Those before it only edit the program. */
+  /** The bounds of a slice of the chapters. */
   readonly triedInCi: readonly [first: number, end: number];
   /** Added to the page's `sim` command. */
   readonly simFlags?: readonly string[];
@@ -73,22 +72,21 @@ function follow({
   simFlags = [],
   blur = (output) => output,
 }: Path): void {
-  const [firstTried, end] = isLong ? [0, chapters.length] : triedInCi;
-  let folder = '';
+  const folder = temporaryFolder();
 
   /** Runs a command line of the page, with the folders `store` and `runs` in the temporary folder. */
   function run(line: string): Promise<CommandResult> {
     const [npx, flag, ordeal, ...words] = line.trim().split(' ');
     assert.deepEqual([npx, flag, ordeal], ['npx', '--no-install', 'ordeal']);
-    const args = words.map((word) => (word === 'store' ? join(folder, word) : word));
+    const args = words.map((word) => (word === 'store' ? join(folder(), word) : word));
     if (args[0] === 'grade') return runCommand(args);
     const seed = args.includes('--seed') ? [] : ['--seed', '1'];
-    const whole = [...args, ...seed, '--out', join(folder, 'runs')];
+    const whole = [...args, ...seed, '--out', join(folder(), 'runs')];
     return args[0] === 'sim' ? runCommand([...whole, ...simFlags], simSecondsMax) : runCommand(whole);
   }
 
   function edit(block: string): void {
-    const file = join(folder, 'store', name);
+    const file = join(folder(), 'store', name);
     writeFileSync(file, apply(readFileSync(file, 'utf8'), block));
   }
 
@@ -110,33 +108,37 @@ function follow({
     }
   }
 
-  before(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
+  /** Writes the program as the earlier chapters leave it. */
+  async function prepareFor(chapter: string): Promise<void> {
     // Installing the package has its own test.
     const setUp = new RegExp(`^npx .* --template ${template} .*`, 'm');
     const { code, stderr } = await run(setUp.exec(introduction)?.[0] ?? '');
     assert.equal(code, 0, stderr);
-    for (const [, language, block = ''] of chapters.slice(0, firstTried).join('').matchAll(stepPattern))
-      if (language === fence) edit(block);
-  });
-  after(() => rmSync(folder, { recursive: true, force: true }));
+    const earlier = chapters.slice(0, chapters.indexOf(chapter)).join('');
+    for (const [, language, block = ''] of earlier.matchAll(stepPattern)) if (language === fence) edit(block);
+  }
 
-  // Each chapter builds on the program that the previous one left.
-  for (const chapter of chapters.slice(firstTried, end)) {
-    it(chapter.slice(0, chapter.indexOf('\n')), async () => {
-      let command = '';
-      for (const [, language, block = ''] of chapter.matchAll(stepPattern)) {
-        if (language === fence) edit(block);
-        else if (language === node.fence || language === python.fence) continue;
-        else if (language === 'sh') command = lightened(block);
-        else if (language === 'text') await assertVerdict(command, lightened(block));
-        else {
-          assert.equal(language, undefined, 'a block of an unknown kind');
-          const { code, stdout, stderr } = await run(command);
-          assert.equal(code, 0, stdout + stderr);
-        }
+  async function tryOut(chapter: string, adapted = (block: string) => block): Promise<void> {
+    await prepareFor(chapter);
+    let command = '';
+    for (const [, language, block = ''] of chapter.matchAll(stepPattern)) {
+      if (language === fence) edit(block);
+      else if (language === node.fence || language === python.fence) continue;
+      else if (language === 'sh') command = adapted(block);
+      else if (language === 'text') await assertVerdict(command, adapted(block));
+      else {
+        assert.equal(language, undefined, 'a block of an unknown kind');
+        const { code, stdout, stderr } = await run(command);
+        assert.equal(code, 0, stdout + stderr);
       }
-    });
+    }
+  }
+
+  for (const chapter of chapters) {
+    const title = chapter.slice(0, chapter.indexOf('\n'));
+    const isInCi = chapters.slice(...triedInCi).includes(chapter);
+    if (isInCi) it(title, () => tryOut(chapter, lightened));
+    if (!isInCi || lightened(chapter) !== chapter) itLong(title, () => tryOut(chapter));
   }
 }
 

@@ -7,6 +7,9 @@ export const scenarioFolder = 'test/failures/scenarios';
 /** The environment variable with the names that are being regenerated, separated by commas. */
 export const regenerateVariable = 'ORDEAL_REGENERATE';
 
+/** If this environment variable is set, every failure is searched for, and none is stored. */
+export const searchVariable = 'ORDEAL_SEARCH';
+
 export function isBeingRegenerated(name: string): boolean {
   return process.env[regenerateVariable]?.split(',').includes(name) ?? false;
 }

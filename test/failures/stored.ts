@@ -16,8 +16,7 @@ import type { SimResult } from '../../harness/campaign/result.ts';
 import { simulate, type SimOptions } from '../../harness/campaign/simulate.ts';
 import type { Scenario } from '../../harness/campaign/trials/scenario.ts';
 import { openCampaign } from '../../harness/campaign/workers.ts';
-import { isLong } from '../depth.ts';
-import { isBeingRegenerated, pathOf } from './names.ts';
+import { isBeingRegenerated, pathOf, searchVariable } from './names.ts';
 
 /** A campaign that fails. `out` receives the run folder. `shrink: false` keeps the whole seed. */
 export type Search = SimOptions & Required<Pick<SimOptions, 'seed' | 'out'>>;
@@ -28,14 +27,15 @@ interface StoredFailure {
 }
 
 /**
- * A result whose first failure is the one that `search` finds, shrunk and with its run folder. Only the long run really
- * searches, so assert on the number of seeds, other failures and `failure.repro` only there.
+ * A result whose first failure is the one that `search` finds, shrunk and with its run folder. Only a further unit of the
+ * long run really searches, so do not assert on the number of seeds, other failures or `failure.repro`.
  *
  * `name` must be a string literal in the test file: that is how `npm run test:failures -- NAME` finds the search.
  */
 export async function storedFailure(name: string, search: Search): Promise<SimResult> {
   const options = { jobs: 1, shrink: true, ...search, store: true };
-  if (!isLong && !isBeingRegenerated(name)) return replayStored(name, options);
+  const searches = process.env[searchVariable] !== undefined || isBeingRegenerated(name);
+  if (!searches) return replayStored(name, options);
   const result = await simulate(options);
   const [failure] = result.failures;
   assert(failure?.folder, `the search for ${name} stored no failure`);

@@ -1,67 +1,86 @@
-/** The test files that do more in the long run. Each is a unit, and runs in a lane of its own. */
+/** The tests that the mocha files leave to the long run. A unit runs one part of them, in a lane of its own. */
+import { readFileSync } from 'node:fs';
+import { searchVariable } from '../failures/names.ts';
 import { buildTests, type Build } from '../suite/build.ts';
 import { Lane } from '../suite/lane.ts';
-import { reaching, readReferrers } from '../suite/references.ts';
 import { reproCommand } from '../suite/report.ts';
 import { allTestFiles, rootMark } from '../suite/selection.ts';
 import type { Outcome as TaskOutcome, Task } from '../suite/task.ts';
+import type { Tier } from '../suite/tiers.ts';
 import type { Outcome, Unit } from './unit.ts';
 
-/** The files that take much longer than a minute, in seconds. */
-const slowFiles: Readonly<Record<string, number>> = {
-  'test/e2e/leases.root.test.ts': 120,
-  'test/e2e/package.test.ts': 440,
-  'test/e2e/slurm.test.ts': 170,
-  'test/e2e/tutorial.test.ts': 400,
-  'test/harness/campaign/replay/debug.test.ts': 200,
-  'test/harness/campaign/stalls.test.ts': 200,
-  'test/harness/directed/attempts.test.ts': 200,
-  'test/harness/directed/programMistakes.test.ts': 260,
-  'test/harness/directed/raftRules.test.ts': 540,
-  'test/harness/grading/calibration/expectedLosses.test.ts': 190,
-  'test/harness/grading/catalogue/sample.test.ts': 750,
-  'test/harness/grading/scoring/laws.test.ts': 570,
-  'test/harness/grading/simulation/cluster.test.ts': 180,
-  'test/harness/grading/simulation/compiled.test.ts': 120,
-  'test/harness/grading/simulation/pace.test.ts': 180,
-  'test/harness/grading/simulation/runtimes.test.ts': 400,
-  'test/harness/grading/units/units.test.ts': 3600,
-  'test/harness/guests/saving/ways.test.ts': 550,
-  'test/harness/targets/database/virtual.test.ts': 300,
-  'test/reports/causeScores.test.ts': 1100,
-};
+interface Selection {
+  /** Starts the names of its units. */
+  readonly name: string;
+  /** What the source of a file with such tests must contain. */
+  readonly sign: RegExp;
+  readonly tier: Tier;
+  readonly variable: string;
+}
 
-const deeper = reaching(['test/depth.ts'], readReferrers(['test']));
-const files = allTestFiles()
-  .filter((file) => deeper.has(file) && !file.startsWith('test/long/'))
-  // As in `npm test`. GitHub runs these files in depth for every commit, with sudo.
-  .filter((file) => !file.includes(rootMark) || process.getuid?.() === 0);
+const selections: readonly Selection[] = [
+  { name: 'in depth', sign: /\bitLong/, tier: 'long', variable: 'ORDEAL_LONG' },
+  {
+    name: 'further',
+    sign: /\b(itFurther|itDeeper|describeDeeper)\b/,
+    tier: 'further',
+    variable: 'ORDEAL_LONG',
+  },
+  { name: 'searching', sign: /\bstoredFailure\(/, tier: 'ci', variable: searchVariable },
+];
+
+/** By selection and file: the seconds of each part. To split a file further, add a number. */
+export const declaredSeconds = JSON.parse(readFileSync('test/long/inDepth.json', 'utf8')) as Readonly<
+  Record<string, Readonly<Record<string, readonly number[]>>>
+>;
+const undeclaredSeconds = [30];
+
+/** The files that have each selection's tests, by its name. */
+export const filesInDepth: ReadonlyMap<string, readonly string[]> = new Map(
+  selections.map(({ name, sign }) => [
+    name,
+    allTestFiles().filter((file) => sign.test(readFileSync(file, 'utf8'))),
+  ]),
+);
 
 let build: Promise<Build> | undefined;
 
-export const deeperUnits: readonly Unit[] = files.map((file) => ({
-  name: `in depth: ${file}`,
-  file,
-  seconds: slowFiles[file] ?? 60,
-  usesOneCore: true,
-  async run() {
-    build ??= buildTests(files);
-    const { laneProgram, taskOf } = await build;
-    const lane = new Lane(laneProgram, { ...process.env, ORDEAL_LONG: 'yes' });
-    const task = taskOf(file);
-    const counts = await lane.run(task);
-    return outcomeInDepth(task, counts, await lane.end());
-  },
-}));
+function unitsOf({ name, tier, variable }: Selection, file: string): readonly Unit[] {
+  const parts = declaredSeconds[name]?.[file] ?? undeclaredSeconds;
+  return parts.map((seconds, index) => ({
+    name: `${name}: ${file}${parts.length > 1 ? `, part ${index + 1} of ${parts.length}` : ''}`,
+    file,
+    seconds,
+    usesOneCore: true,
+    ...(tier !== 'long' && { isFurther: true }),
+    async run() {
+      build ??= buildTests([...new Set([...filesInDepth.values()].flat())]);
+      const { laneProgram, taskOf } = await build;
+      const lane = new Lane(laneProgram, { ...process.env, [variable]: 'yes' });
+      const task = { ...taskOf(file), part: { tier, index, count: parts.length } };
+      const counts = await lane.run(task);
+      return outcomeInDepth(task, counts, await lane.end(), variable);
+    },
+  }));
+}
 
-/** A file passes if it has tests, all of them ran and passed, and they left nothing behind. */
+export const deeperUnits: readonly Unit[] = selections.flatMap((selection) =>
+  filesInDepth
+    .get(selection.name)!
+    // As in `npm test`. GitHub runs these files in depth for every commit, with sudo.
+    .filter((file) => !file.includes(rootMark) || process.getuid?.() === 0)
+    .flatMap((file) => unitsOf(selection, file)),
+);
+
+/** A part passes if it has tests, all of them ran and passed, and they left nothing behind. */
 export function outcomeInDepth(
   task: Task,
   { passed, skipped, failures }: TaskOutcome,
   hasEndedWell: boolean,
+  variable = 'ORDEAL_LONG',
 ): Outcome {
   const problems = failures.map(
-    ({ title, text }) => `${text.trim()}\n  repeat  ORDEAL_LONG=yes ${reproCommand(task, title)}`,
+    ({ title, text }) => `${text.trim()}\n  repeat  ${variable}=yes ${reproCommand(task, title)}`,
   );
   if (skipped > 0) problems.push(`${skipped} skipped`);
   if (!hasEndedWell) problems.push('the tests have left something open or running');

@@ -1,4 +1,4 @@
-/** Scores the stated causes of known mistakes. The long run covers every planted bug, and the catalogue's programs. */
+/** Scores the stated causes of known mistakes. The long tests cover every planted bug, and further ones the catalogue's programs. */
 import assert from 'node:assert/strict';
 import { rowsOf } from '../../harness/contract/explanation.ts';
 import { replace } from '../../harness/grading/catalogue/edits.ts';
@@ -10,7 +10,7 @@ import { historyDataOf } from '../../reports/data/view.ts';
 import { en } from '../../reports/story/en.ts';
 import { es } from '../../reports/story/es.ts';
 import { explainRun } from '../../reports/story/explanation.ts';
-import { itLong } from '../depth.ts';
+import { itFurther, itLong } from '../depth.ts';
 import { variantOf } from '../harness/directed/variants.ts';
 import { missingProgram, needs } from '../programs.ts';
 import { assertNoFalseCause, type Recorded, type Score } from './acceptableCauses.ts';
@@ -122,8 +122,9 @@ describe('the causes of all known mistakes', function () {
   this.timeout(1_200_000);
 
   for (const model of models)
-    for (const revision of revisions)
-      itLong(`are true of the planted bugs of ${model.name} in revision ${revision}`, async () => {
+    for (const revision of revisions) {
+      const define = revision === 3 ? itLong : itFurther;
+      define(`are true of the planted bugs of ${model.name} in revision ${revision}`, async () => {
         const runs: [string, Recorded][] = [];
         for (const { name } of plantableBugs(model)) {
           const enough = runs.length + search.failures;
@@ -134,9 +135,10 @@ describe('the causes of all known mistakes', function () {
         }
         assertScores(runs, exactMin[model.name]!.bugs[revision]);
       });
+    }
 
   for (const family of families)
-    itLong(`are true of the catalogue's programs for ${family.model}`, async function () {
+    itFurther(`are true of the catalogue's programs for ${family.model}`, async function () {
       needs(this, missingProgram('python3'));
       const runs: [string, Recorded][] = [];
       const recorded = await runsOfVariants(

@@ -12,7 +12,7 @@ import { renderBench } from '../../reports/bench/report.tsx';
 import { quorumBench } from './bench/syntheticBench.ts';
 import { pageOpener } from './chromium.ts';
 import { pageNames, samplePages, type SamplePages } from './samplePages.ts';
-import { isLong, itLong, itLongUnless } from '../depth.ts';
+import { itDeeper, itLong, itLongUnless } from '../depth.ts';
 
 const unfold = `document.querySelectorAll('details').forEach((fold) => { fold.open = true; })`;
 
@@ -36,9 +36,9 @@ async function seriousViolations(page: Page): Promise<string[]> {
   return found;
 }
 
-async function assertAccessible(page: Page): Promise<void> {
-  // Unfolding only adds elements, so CI checks a page once.
-  if (isLong) assert.deepEqual(await seriousViolations(page), []);
+async function assertAccessible(page: Page, isDeep: boolean): Promise<void> {
+  // Unfolding only adds elements, so only a further test checks the folded page.
+  if (isDeep) assert.deepEqual(await seriousViolations(page), []);
   await page.evaluate(unfold);
   assert.deepEqual(await seriousViolations(page), []);
 }
@@ -74,11 +74,10 @@ describe('every page', function () {
   });
 
   for (const name of pageNames) {
-    itLongUnless(['run', 'class'].includes(name))(
+    itDeeper(
       `has no serious violation of accessibility: ${name}`,
-      async () => {
-        await assertAccessible((await open(pages[name])).page);
-      },
+      async (isDeep) => assertAccessible((await open(pages[name])).page, isDeep),
+      itLongUnless(['run', 'class'].includes(name)),
     );
 
     it(`has no English sentence in Spanish: ${name}`, async () => {
@@ -89,9 +88,11 @@ describe('every page', function () {
     });
   }
 
-  itLong('has no serious violation of accessibility: bench', async () => {
-    await assertAccessible((await open(renderBench(quorumBench(1, [3]), {}))).page);
-  });
+  itDeeper(
+    'has no serious violation of accessibility: bench',
+    async (isDeep) => assertAccessible((await open(renderBench(quorumBench(1, [3]), {}))).page, isDeep),
+    itLong,
+  );
 
   it('would be caught with faint text, or with English in a tooltip', async () => {
     const { page } = await open(
@@ -163,27 +164,32 @@ describe('every page', function () {
       return page;
     }
 
-    itLong('is accessible and Spanish with the options of a planted bug', async () => {
-      const page = await opened('');
-      await page.getByLabel('Error introducido', { exact: true }).selectOption('votes-twice');
-      await page.click('.setup button');
-      assert.equal(await page.getAttribute('html', 'lang'), 'es');
-      assert.deepEqual(await englishIn(page), []);
-      await assertAccessible(page);
-    });
+    itDeeper(
+      'is accessible and Spanish with the options of a planted bug',
+      async (isDeep) => {
+        const page = await opened('');
+        await page.getByLabel('Error introducido', { exact: true }).selectOption('votes-twice');
+        await page.click('.setup button');
+        assert.equal(await page.getAttribute('html', 'lang'), 'es');
+        assert.deepEqual(await englishIn(page), []);
+        await assertAccessible(page, isDeep);
+      },
+      itLong,
+    );
 
     for (const lesson of ['stale-read', 'figure-8'])
-      itLongUnless(lesson === 'stale-read')(
+      itDeeper(
         `is accessible and Spanish up to a violation: ${lesson}`,
-        async () => {
+        async (isDeep) => {
           const page = await opened(`#lesson=${lesson}`);
           while ((await page.locator('.verdict.invalid').count()) === 0) {
             await page.getByRole('button', { name: 'Siguiente', exact: true }).click();
             assert.deepEqual(await englishIn(page), []);
           }
           assert.match(await page.innerText('.states'), /x=\dt\d/);
-          await assertAccessible(page);
+          await assertAccessible(page, isDeep);
         },
+        itLongUnless(lesson === 'stale-read'),
       );
 
     it('explains overselling in Spanish', async () => {

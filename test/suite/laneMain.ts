@@ -8,6 +8,7 @@ import { format } from 'node:util';
 import Mocha from 'mocha';
 import { longTests, prerequisites } from './channels.ts';
 import { wholeFailure, type Failure, type Outcome, type Task } from './task.ts';
+import { keepOnly, type Part } from './tiers.ts';
 
 /** Far above what any test takes on a busy machine: it catches hangs, not slowness. Matches `.mocharc.json`. */
 const timeoutMs = 600_000;
@@ -37,12 +38,13 @@ function runCheck(script: string): Outcome {
   return wholeFailure(`${script}\n${stdout}${stderr}`);
 }
 
-async function runTests(module: string): Promise<Outcome> {
+async function runTests(module: string, part: Part | undefined): Promise<Outcome> {
   usesSystem = false;
   leftToLong = 0;
   const mocha = new Mocha({ timeout: timeoutMs, reporter: Mocha.reporters.Base, forbidOnly: true });
   mocha.addFile(module);
   await mocha.loadFilesAsync();
+  if (part !== undefined) keepOnly(mocha.suite, part);
   let slowest = { title: '', seconds: 0 };
   const failures: Failure[] = [];
   return new Promise((resolve) => {
@@ -79,7 +81,7 @@ function titleOf(failing: Mocha.Test | Mocha.Hook): string {
 
 async function run(task: Task): Promise<Outcome> {
   try {
-    return task.kind === 'check' ? runCheck(task.name) : await runTests(task.module);
+    return task.kind === 'check' ? runCheck(task.name) : await runTests(task.module, task.part);
   } catch (error) {
     // A file that cannot even be loaded is a failure like any other.
     const why = error instanceof Error ? (error.stack ?? error.message) : String(error);

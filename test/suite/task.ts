@@ -1,8 +1,9 @@
 /** What the runner sends to a lane, and what it gets back. */
+import type { Part } from './tiers.ts';
 
 /** A test file with its compiled module, or a check, which is an npm script. */
 export type Task =
-  | { readonly kind: 'tests'; readonly name: string; readonly module: string }
+  | { readonly kind: 'tests'; readonly name: string; readonly module: string; readonly part?: Part }
   | { readonly kind: 'check'; readonly name: string };
 
 export interface Failure {

@@ -15,7 +15,7 @@ import { BackgroundRequests } from '../../../harness/run/backgroundRequests.ts';
 import { ProgressCheck } from '../../../harness/run/progress/progressCheck.ts';
 import { timingsDefault } from '../../../harness/run/runnerOptions.ts';
 import { RuntimePort } from '../../../harness/run/runtimePort.ts';
-import { itLong } from '../../depth.ts';
+import { itFurther, itLong } from '../../depth.ts';
 
 const folder = 'test/harness/campaign/snapshots';
 
@@ -75,7 +75,9 @@ describe('one Raft', function () {
         assert.equal(trial.kind, 'stall');
       });
 
-      itLong('passes laggards, unless it keeps a stale tail under a snapshot', async () => {
+      // laggards.test.ts has the manifest.
+      const define = name === 'test' ? itLong : itFurther;
+      define('passes laggards, unless it keeps a stale tail under a snapshot', async () => {
         const seeds = { profile: 'laggards', nodes: 3, seed: 1, seeds: 1, jobs: 1, store: false };
         const correct = await simulate({ ...optionsWith('none'), ...seeds });
         const wrong = await simulate({ ...optionsWith('stale-tail-kept'), ...seeds });

@@ -6,7 +6,7 @@ import { readScenario } from '../../../harness/campaign/stored/scenarioFile.ts';
 import type { SimResult } from '../../../harness/campaign/result.ts';
 import { mergeShards } from '../../../harness/campaign/shards.ts';
 import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';
-import { isLong, itLong } from '../../depth.ts';
+import { itDeeper, itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { needs } from '../../programs.ts';
 import { missingFor } from '../guests/native/running.ts';
@@ -62,14 +62,14 @@ describe('falling back to the native guest', function () {
     assert.deepEqual(caveats, ['stopped at seed 5, which needs --native because of child_process.execSync']);
   });
 
-  it('records the guest in the command and the scenario of a failure', async () => {
+  itDeeper('records the guest in the command and the scenario of a failure', async (isDeep) => {
     const options = echo('throw new RangeError(luck);', spawn);
-    const [found] = (await simulate({ ...options, store: true, shrink: isLong })).failures;
+    const [found] = (await simulate({ ...options, store: true, shrink: isDeep })).failures;
     assert.match(found!.explanation, /RangeError: 0\.\d+\s+at .*echo\.cjs:4/);
     assert.match(found!.repro, / --native /);
     assert.equal(readScenario(found!.folder!).options.native, true);
     const [again] = (await simulate({ replay: found!.folder!, store: false })).failures;
-    const stored = isLong ? found!.shrunk : found!.unshrunk;
+    const stored = isDeep ? found!.shrunk : found!.unshrunk;
     assert.equal(again?.explanation, stored!.explanation);
   });
 

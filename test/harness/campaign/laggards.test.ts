@@ -11,7 +11,7 @@ import { roundEvents } from '../../../harness/contract/round.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 import { models } from '../../../nodes/index.ts';
 import { roundSentences } from '../../../reports/data/rounds.ts';
-import { isLong, itLong } from '../../depth.ts';
+import { itDeeper, itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
 function subjectOf(given: Partial<CampaignOptions>) {
@@ -30,9 +30,9 @@ describe('laggards', () => {
     { model: 'leader-follower', set: ['failover=highest-log'] },
   ];
   for (const flags of variants)
-    it(`pass a correct system: ${JSON.stringify(flags)}`, () => {
+    itDeeper(`pass a correct system: ${JSON.stringify(flags)}`, (isDeep) => {
       const { campaign } = subjectOf(flags);
-      for (let seed = 1; seed <= (isLong ? 12 : 1); seed++) {
+      for (let seed = 1; seed <= (isDeep ? 12 : 1); seed++) {
         const { kind, unknown } = runTrial(campaign, seed);
         assert.deepEqual({ seed, kind, unknown }, { seed, kind: null, unknown: null });
       }

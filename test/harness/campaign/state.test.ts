@@ -15,7 +15,7 @@ import { closeForkServers } from '../../../harness/guests/python/language.ts';
 import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
 import { Trace } from '../../../harness/simulator/trace.ts';
 import { runCommand } from '../../command.ts';
-import { isLong, itLong } from '../../depth.ts';
+import { itDeeper, itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { storedFailure } from '../../failures/stored.ts';
 import { needs } from '../../programs.ts';
@@ -118,11 +118,11 @@ describe('a program that serves its state', function () {
     assert.match(read(run, 'report.html'), /class="lead invariant">Invariant violated: [^<]*term 9/);
   });
 
-  it('passes with harmless habits, and says what was checked', async () => {
+  itDeeper('passes with harmless habits, and says what was checked', async (isDeep) => {
     const submission = raft('placeholder,votes-for-leader,clears-vote', {
       state: { path: '/state', atomic: true },
     });
-    const { failures, invariants } = await simulate({ ...quick, submission, seeds: isLong ? 6 : 2 });
+    const { failures, invariants } = await simulate({ ...quick, submission, seeds: isDeep ? 6 : 2 });
     assert.deepEqual([failures, invariants?.length], [[], 8]);
   });
 

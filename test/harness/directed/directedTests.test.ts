@@ -5,6 +5,7 @@ import { directedTestNamed, directedTests, faultsIn, namedTests } from '../../..
 import { faultNamed } from '../../../harness/faults/index.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 import { standingOf } from '../../../harness/results/standing.ts';
+import { itDeeper } from '../../depth.ts';
 import { passingSeeds, play } from './simulated.ts';
 
 describe('the directed tests', () => {
@@ -34,8 +35,8 @@ describe('the directed tests', () => {
 
   for (const test of directedTests)
     for (const model of models.filter(({ name }) => test.models.includes(name)))
-      it(`${test.name}: ${model.name} passes it with every seed`, () => {
-        for (const seed of passingSeeds) {
+      itDeeper(`${test.name}: ${model.name} passes it with every seed`, (isDeep) => {
+        for (const seed of passingSeeds(isDeep)) {
           const { results } = play(test, model, { seed });
           assert.deepEqual([results.valid, results.reasons], [true, []], `seed ${seed}`);
         }

@@ -11,7 +11,7 @@ import { modelNamed } from '../../../nodes/index.ts';
 import { explainRun } from '../../../reports/story/explanation.ts';
 import { en } from '../../../reports/story/en.ts';
 import { testRowOf } from '../../../reports/story/testRow.ts';
-import { isLong } from '../../depth.ts';
+import { itDeeper } from '../../depth.ts';
 import { play } from './simulated.ts';
 
 const keysOf = ({ steps }: DirectedTest) => [
@@ -39,11 +39,11 @@ describe('a directed test without its other keys', function () {
     assert.deepEqual(isolated(true), [[1], [2], [3]]);
   });
 
-  it('accuses no reference model that passes the whole test', () => {
+  itDeeper('accuses no reference model that passes the whole test', (isDeep) => {
     let played = 0;
     for (const test of namedTests.filter(({ models }) => models.length > 0)) {
       const model = modelNamed(test.models[0]!)!;
-      for (const key of keysOf(test).slice(isLong ? -30 : -1)) {
+      for (const key of keysOf(test).slice(isDeep ? -30 : -1)) {
         const short = shortest(test, key, model.leaderless !== true);
         if (short === test) continue;
         played++;

@@ -7,6 +7,7 @@ import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
 import { Trace } from '../../../harness/simulator/trace.ts';
 import { assertNoFalseCause } from '../../reports/acceptableCauses.ts';
+import { describeDeeper } from '../../depth.ts';
 import { passingSeeds, play, type Played, type PlayOptions } from './simulated.ts';
 
 type ExposedBy = readonly [test: string, under?: Pick<PlayOptions, 'options' | 'nodes'>];
@@ -134,9 +135,9 @@ const unexposed: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   causal: {},
 };
 
-const seeds = passingSeeds.slice(0, 4);
+describeDeeper('planted bugs', (isDeep) => {
+  const seeds = passingSeeds(isDeep).slice(0, 4);
 
-describe('planted bugs', () => {
   before(async () => {
     for (const model of models) await model.prepare?.({ machine: 'sql' });
   });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { above, imports, replace } from '../../../harness/grading/catalogue/edits.ts';
 import { writeVariant, type Variant } from '../../../harness/grading/catalogue/variant.ts';
 import { runCommand } from '../../command.ts';
-import { itLong, itLongUnless } from '../../depth.ts';
+import { itFurther, itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { missingProgram, needs } from '../../programs.ts';
 import { gradeVariant, rubricOf } from '../grading/catalogue/rule.ts';
@@ -42,13 +42,15 @@ describe("a program's mistake", () => {
     ['never-repaired', 'quorum', 'never-repairs'],
     ['cas-at-once', 'raft', 'compares-before-the-log'],
   ] as const;
+  // A release grades these mistakes and their base programs with the whole rubric.
   for (const [test, model, mistake] of found) {
-    itLongUnless(['writes-at-one-node', 'old-copy-wins'].includes(test))(`fails ${test}`, async () => {
+    const define = ['writes-at-one-node', 'old-copy-wins'].includes(test) ? it : itFurther;
+    define(`fails ${test}`, async () => {
       assert.equal(await fails(variantOf(model, mistake), test), true);
     });
 
     // In CI, directedTests.test.ts shows that the reference models pass.
-    itLong(`is needed to fail ${test}`, async () => {
+    itFurther(`is needed to fail ${test}`, async () => {
       assert.equal(await fails(variantOf(model), test), false);
     });
   }

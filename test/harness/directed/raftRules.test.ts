@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
 import { remove, replace } from '../../../harness/grading/catalogue/edits.ts';
-import { itLong, itLongUnless } from '../../depth.ts';
+import { itFurther, itLong } from '../../depth.ts';
 import { missingProgram, needs } from '../../programs.ts';
 import { playVariant, variantOf } from './variants.ts';
 
@@ -23,26 +23,25 @@ describe("the tests of Raft's rules", () => {
     needs(this, missingProgram('python3'));
   });
 
-  for (const [test, mistake] of Object.entries(mistakes))
-    itLongUnless(test === 'late-votes')(
-      `${test} finds its mistake, by an invariant that it names`,
-      async () => {
-        const [failure] = (await playVariant(test, { ...variantOf('raft', mistake), hasState: true }))
-          .failures;
-        const named: readonly string[] = directedTestNamed(test)?.invariants ?? [];
-        assert(named.includes(failure?.kind ?? ''), failure?.explanation);
-      },
-    );
+  // A release grades these mistakes and their base program with the whole rubric.
+  const defineFor = (test: string): typeof itLong => (test === 'late-votes' ? it : itFurther);
 
-  for (const [name, size, styles, hasState] of [
-    ['old-batch-committed', 2, [], false],
-    ['old-batch-committed', 1, [], true],
-    ['old-batch-committed', 16, ['backs-off-by-one'], true],
-    ['large-batch-committed', 16, [], false],
-    ['large-batch-committed', 128, [], true],
-    ['large-batch-committed', 128, [], false],
+  for (const [test, mistake] of Object.entries(mistakes))
+    defineFor(test)(`${test} finds its mistake, by an invariant that it names`, async () => {
+      const [failure] = (await playVariant(test, { ...variantOf('raft', mistake), hasState: true })).failures;
+      const named: readonly string[] = directedTestNamed(test)?.invariants ?? [];
+      assert(named.includes(failure?.kind ?? ''), failure?.explanation);
+    });
+
+  for (const [define, name, size, styles, hasState] of [
+    [itLong, 'old-batch-committed', 2, [], false],
+    [itFurther, 'old-batch-committed', 1, [], true],
+    [itFurther, 'old-batch-committed', 16, ['backs-off-by-one'], true],
+    [itFurther, 'large-batch-committed', 16, [], false],
+    [itLong, 'large-batch-committed', 128, [], true],
+    [itFurther, 'large-batch-committed', 128, [], false],
   ] as const)
-    itLong(`${name} finds Figure 8 behind a no-op, in batches of ${size}`, async () => {
+    define(`${name} finds Figure 8 behind a no-op, in batches of ${size}`, async () => {
       const batches = replace('"entries": entries,', `"entries": entries[:${size}],`);
       const variant = variantOf('raft', ...styles, batches, remove(' and log[index]["term"] == node.term'));
       const { failures } = await playVariant(name, { ...variant, hasState });
@@ -51,7 +50,7 @@ describe("the tests of Raft's rules", () => {
 
   // directedTests.test.ts plays all of them on the reference Raft, in which pre-vote keeps these situations from arising.
   for (const test of ['vote-forgotten', 'late-votes', 'older-log-campaigns'])
-    itLongUnless(test === 'late-votes')(`${test} passes a correct program`, async () => {
+    defineFor(test)(`${test} passes a correct program`, async () => {
       const { failures, unknown, vacuous } = await playVariant(test, {
         ...variantOf('raft'),
         hasState: true,

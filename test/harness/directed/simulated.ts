@@ -24,10 +24,11 @@ import { simulate } from '../../../harness/simulator/simulation.ts';
 import type { Trace } from '../../../harness/simulator/trace.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
-import { isLong } from '../../depth.ts';
 
 /** directedTests.test.ts plays every test on each of its models, without a bug, with these seeds. */
-export const passingSeeds = isLong ? [1, 2, 3, 4, 5] : [1, 2];
+export function passingSeeds(isDeep: boolean): readonly number[] {
+  return isDeep ? [1, 2, 3, 4, 5] : [1, 2];
+}
 
 export interface Played {
   readonly results: Results;

@@ -1,19 +1,22 @@
 /** Whole JavaScript programs on Node's own network stacks, in worker processes. */
 import assert from 'node:assert/strict';
 import { simulate } from '../../../harness/campaign/simulate.ts';
-import { isLong, itLong } from '../../depth.ts';
+import { itLong, itLongUnless } from '../../depth.ts';
 
 const quick = { seed: 1, seeds: 2, jobs: 1, timeLimit: 1, shrink: false };
 
 describe('a simulated JavaScript store', () => {
-  for (const name of ['eventual-grpc', ...(isLong ? ['eventual-node'] : [])])
-    it(`passes, with one hash whether or not its seeds share a process: ${name}`, async () => {
-      const options = { ...quick, submission: `test/submissions/${name}` };
-      const [together, apart] = [await simulate(options), await simulate({ ...options, jobs: 2 })];
-      assert.deepEqual(together.failures, []);
-      assert(together.operations > 30);
-      assert.equal(apart.hash, together.hash);
-    });
+  for (const name of ['eventual-grpc', 'eventual-node'])
+    itLongUnless(name === 'eventual-grpc')(
+      `passes, with one hash whether or not its seeds share a process: ${name}`,
+      async () => {
+        const options = { ...quick, submission: `test/submissions/${name}` };
+        const [together, apart] = [await simulate(options), await simulate({ ...options, jobs: 2 })];
+        assert.deepEqual(together.failures, []);
+        assert(together.operations > 30);
+        assert.equal(apart.hash, together.hash);
+      },
+    );
 
   it('does not crash if an HTTP/2 session writes while its socket shuts down', async () => {
     const submission = 'test/submissions/eventual-grpc';

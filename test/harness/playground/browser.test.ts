@@ -14,7 +14,7 @@ import { defaultSetup } from '../../../harness/playground/setupChoices.ts';
 import { models } from '../../../nodes/index.ts';
 import { runCommand } from '../../command.ts';
 import { pageOpener } from '../../reports/chromium.ts';
-import { isLong, itLong, itLongUnless } from '../../depth.ts';
+import { itLong, itLongUnless } from '../../depth.ts';
 
 describe('the playground in a browser', function () {
   this.timeout(180_000);
@@ -172,9 +172,7 @@ describe('the playground in a browser', function () {
       },
     );
 
-  it('leads through the lessons and their fixes with one button, in Spanish', async () => {
-    // In CI, lessons.test.ts plays all of them without a browser.
-    const followed = isLong ? lessons : lessons.slice(-2);
+  async function assertLeadsThrough(followed: typeof lessons): Promise<void> {
     await open(`#lesson=${followed[0]?.name}&lang=es`, { width: 390 });
     const next = () => page.locator('.lesson .primary').click();
     for (const { title } of followed)
@@ -186,7 +184,13 @@ describe('the playground in a browser', function () {
         await next();
       }
     assert.equal(await count('.setup'), 1);
-  });
+  }
+
+  // In CI, lessons.test.ts plays all of them without a browser.
+  it('leads through the last lessons and their fixes with one button, in Spanish', () =>
+    assertLeadsThrough(lessons.slice(-2)));
+
+  itLong('leads through all lessons in that way', () => assertLeadsThrough(lessons));
 
   itLong('does not go on with a lesson that was taken over', async () => {
     await open('#lesson=stale-read');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { sessionLimits } from '../../../harness/campaign/session/session.ts';
 import { Playground } from '../../../harness/playground/playground.ts';
 import { models } from '../../../nodes/index.ts';
-import { isLong, itLong, itLongUnless } from '../../depth.ts';
+import { itDeeper, itLong, itLongUnless } from '../../depth.ts';
 import { assertRepeatable, randomSession } from './randomSession.ts';
 
 const seeds = [1, 2, 3, 4, 5, 6];
@@ -23,18 +23,19 @@ describe('a session that floods the network', () => {
 
 describe('a random session', () => {
   for (const model of models) {
-    itLongUnless(['raft', 'crdt'].includes(model.name))(
+    itDeeper(
       `of ${model.name} never violates its claim, and is the same however it is played`,
-      async () => {
-        const played = (isLong ? seeds : seeds.slice(0, 3)).map((seed) => randomSession(model, seed));
+      async (isDeep) => {
+        const played = (isDeep ? seeds : seeds.slice(0, 3)).map((seed) => randomSession(model, seed));
         for (const { verdict, setup } of played)
           assert(
             verdict.valid !== false && verdict.isFinal,
             JSON.stringify([setup, verdict.results.reasons]),
           );
         assert(played.some(({ verdict }) => verdict.valid === true));
-        for (const playground of played.slice(0, isLong ? 2 : 1)) await assertRepeatable(playground);
+        for (const playground of played.slice(0, isDeep ? 2 : 1)) await assertRepeatable(playground);
       },
+      itLongUnless(['raft', 'crdt'].includes(model.name)),
     );
   }
 

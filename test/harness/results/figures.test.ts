@@ -1,8 +1,6 @@
 /** Recomputes the figures of runs with drawn settings from the files in their folders, with none of Ordeal's code. */
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { commonestErrors } from '../../../harness/checkers/operationKinds.ts';
 import type { Op } from '../../../harness/contract/event.ts';
@@ -11,7 +9,8 @@ import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import { resultsOf } from '../../../harness/engine/results.ts';
 import { createRunFolder } from '../../../harness/store/runFolder.ts';
 import { turnsOf } from '../../../reports/data/turns.ts';
-import { isLong } from '../../depth.ts';
+import { describeDeeper } from '../../depth.ts';
+import { temporaryFolder } from '../../e2e/folder.ts';
 import { play } from '../run/situations/play.ts';
 
 /** The fields of nemesis events that are read here. */
@@ -34,10 +33,11 @@ const systems = [
   { model: 'eventual' },
   { model: 'crdt', faults: 'none' },
 ];
-const drawn = fc.sample(
-  fc.record({ seed: fc.nat(1e6), nodes: fc.constantFrom(3, 5), rate: fc.constantFrom(3, 20, 60) }),
-  { seed: 1, numRuns: systems.length * (isLong ? 20 : 1) },
-);
+const drawn = (perSystem: number) =>
+  fc.sample(
+    fc.record({ seed: fc.nat(1e6), nodes: fc.constantFrom(3, 5), rate: fc.constantFrom(3, 20, 60) }),
+    { seed: 1, numRuns: systems.length * perSystem },
+  );
 
 function storedRun(settings: RunSettings, out: string) {
   const { config, history, plan, recorded } = play(settings, undefined, true);
@@ -119,10 +119,9 @@ function assertNear(actual: number | null | undefined, expected: number | undefi
   else assert.ok(Math.abs((actual ?? NaN) - expected) <= within, `${actual} is not ${expected}`);
 }
 
-describe('the figures of a run folder', () => {
-  const out = mkdtempSync(join(tmpdir(), 'figures-'));
+describeDeeper('the figures of a run folder', (isDeep) => {
+  const out = temporaryFolder();
   const seen = new Set<string>();
-  after(() => rmSync(out, { recursive: true }));
 
   function checkTable({ events, results }: Run) {
     const all = operationsIn(events);
@@ -195,10 +194,10 @@ describe('the figures of a run folder', () => {
     }
   }
 
-  for (const [at, draw] of drawn.entries()) {
+  for (const [at, draw] of drawn(isDeep ? 20 : 1).entries()) {
     const settings = { timeLimit: 7, ...draw, ...systems[at % systems.length] };
     it(`are those of its history, with ${JSON.stringify(settings)}`, () => {
-      const run = storedRun(settings, out);
+      const run = storedRun(settings, out());
       checkTable(run);
       checkFaults(run);
       checkTakeovers(run);

@@ -8,7 +8,7 @@ import { asReference } from '../../../../harness/bench/system.ts';
 import type { Measured, Shares, SubjectResults } from '../../../../harness/contract/bench.ts';
 import { loadFor } from '../../../../harness/decision/findings.ts';
 import { latenciesOf } from '../../../../harness/decision/profile.ts';
-import { itLongUnless } from '../../../depth.ts';
+import { itFurther, itLong } from '../../../depth.ts';
 import { successAmong, trialOf, type Store, type Trial } from './calculation.ts';
 import { drawNetwork, lnkdDisk, pick, plain, randomFrom, ymmr } from './networks.ts';
 
@@ -19,6 +19,7 @@ interface Draw extends Store {
 
 const draws = 200;
 const drawsInCi = 3;
+const drawsInRelease = 12;
 const trials = 30_000;
 const keys = 200;
 /** A mean and three percentiles of reads and of writes, and freshness at four delays. Success during failures is exact. */
@@ -197,6 +198,7 @@ describe('the benchmark agrees with theory', () => {
     const draw = drawn(seed);
     const { n, r, w, isAbd, network, readPercent } = draw;
     const title = `${isAbd ? 'ABD' : 'one-round'} n=${n} r=${r} w=${w}, ${readPercent} % reads on ${network.name}`;
-    itLongUnless(seed <= drawsInCi)(`draw ${seed}: ${title}`, () => assertAgrees(draw));
+    const define = seed <= drawsInCi ? it : seed <= drawsInRelease ? itLong : itFurther;
+    define(`draw ${seed}: ${title}`, () => assertAgrees(draw));
   }
 });

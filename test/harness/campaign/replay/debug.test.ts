@@ -11,7 +11,7 @@ import { javascript } from '../../../../harness/guests/javascript/language.ts';
 import { missingForNative } from '../../../../harness/guests/native/installation.ts';
 import { native } from '../../../../harness/guests/native/language.ts';
 import { commandLine, watch, type CommandResult, type RunningCommand } from '../../../command.ts';
-import { itLong } from '../../../depth.ts';
+import { itFurther, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { processesWith } from '../../../e2e/processes.ts';
 import { eventually } from '../../../eventually.ts';
@@ -127,7 +127,7 @@ describe('sim --debug', () => {
     assert.equal(refusalOf(launch), undefined);
   });
 
-  itLong('ends nothing in a stop of two minutes in gdb', async function () {
+  itFurther('ends nothing in a stop of two minutes in gdb', async function () {
     const missing = missingForNative();
     needs(this, missing === undefined ? missingProgram('gdb') : [missing]);
     this.timeout(300_000);

@@ -13,7 +13,7 @@ import { ClusterWatch } from '../../../../harness/run/progress/clusterWatch.ts';
 import { ProgressCheck } from '../../../../harness/run/progress/progressCheck.ts';
 import { models } from '../../../../nodes/index.ts';
 import { roundSentences } from '../../../../reports/data/rounds.ts';
-import { isLong, itLong, itLongUnless } from '../../../depth.ts';
+import { itDeeper, itLong, itLongUnless } from '../../../depth.ts';
 import { withModel } from '../../../nodes/withModel.ts';
 
 function subjectOf(given: Partial<CampaignOptions>) {
@@ -41,11 +41,12 @@ describe('rounds', () => {
     { model: 'quorum', nodes: 5, set: ['n=3'] },
   ];
   for (const flags of variants)
-    itLongUnless(Object.keys(flags).join() === 'model')(
+    itDeeper(
       `pass a correct system: ${JSON.stringify(flags)}`,
-      () => {
-        assert.equal(firstFailure(subjectOf(flags).campaign, isLong ? 8 : 3), undefined);
+      (isDeep) => {
+        assert.equal(firstFailure(subjectOf(flags).campaign, isDeep ? 8 : 3), undefined);
       },
+      itLongUnless(Object.keys(flags).join() === 'model'),
     );
 
   itLong('see many leaders, whatever the election timeout', () => {
@@ -60,7 +61,7 @@ describe('rounds', () => {
     }
   });
 
-  /** The first seed that shows each. The long run searches from seed 1. */
+  /** The first seed that shows each. A further test searches from seed 1. */
   const deepBugs = {
     'old-term-committed-by-count': 2,
     'read-confirmed-by-old-acks': 1,
@@ -69,8 +70,8 @@ describe('rounds', () => {
     'members-changed-before-own-commit': 35,
   };
   for (const [bug, knownSeed] of Object.entries(deepBugs))
-    it(`find ${bug}`, () => {
-      const found = firstFailure(subjectOf({ bug }).campaign, 150, isLong ? 1 : knownSeed);
+    itDeeper(`find ${bug}`, (isDeep) => {
+      const found = firstFailure(subjectOf({ bug }).campaign, 150, isDeep ? 1 : knownSeed);
       assert(found?.kind);
       assert.equal(runTrial(subjectOf({}).campaign, found.seed).kind, null);
     });
@@ -115,8 +116,8 @@ describe('rounds', () => {
   describe('of a store that needs every node', () => {
     const honest = subjectOf({ model: 'quorum', nodes: 3, set: ['r=1', 'w=3'] });
 
-    it('demand nothing of a majority', () => {
-      assert.equal(firstFailure(honest.campaign, isLong ? 10 : 3), undefined);
+    itDeeper('demand nothing of a majority', (isDeep) => {
+      assert.equal(firstFailure(honest.campaign, isDeep ? 10 : 3), undefined);
     });
 
     it('find and shrink a stall if it claims that two are enough', async () => {

@@ -1,15 +1,15 @@
 /** No view of a correct execution is accused, and mistakes show through the same views. */
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../../harness/base/prng.ts';
-import { isLong } from '../../../depth.ts';
+import { describeDeeper } from '../../../depth.ts';
 import { executionOf, mistakes, type Execution } from './executions.ts';
 import { lags, numberedStyles, silentStyles, verdictOf, wholeStyles, type View } from './views.ts';
 
 const seedsTo = (last: number): number[] => Array.from({ length: last }, (_, at) => at + 1);
 const styles = { ...wholeStyles, ...numberedStyles };
 
-describe('a correct execution of Raft', () => {
-  const executions = seedsTo(isLong ? 100 : 4).map((seed) => executionOf(seed));
+describeDeeper('a correct execution of Raft', (isDeep) => {
+  const executions = seedsTo(isDeep ? 100 : 4).map((seed) => executionOf(seed));
 
   for (const [name, style] of Object.entries({ ...styles, ...silentStyles }))
     it(`is not accused, however it is sampled: ${name}`, () => {

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import type { Gradebook } from '../../../../harness/contract/grading.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { commandLine, runCommand } from '../../../command.ts';
-import { isLong, itLongUnless } from '../../../depth.ts';
+import { describeDeeper, itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { assertSpanish } from '../spanish.ts';
 
@@ -18,7 +18,6 @@ const alone = readFileSync(join(program, 'quorum.mjs'), 'utf8').replace(
   'JSON.parse(peerUrls)',
   "['http://127.0.0.1:' + port]",
 );
-const size = isLong ? {} : { nodes: 1 };
 
 /** The rubric, where the student keeps the program, and how the command starts. */
 const assignments = {
@@ -41,7 +40,8 @@ function commandOn(page: string): string {
   return command.replaceAll('&quot;', '"');
 }
 
-describe("a student's repeat command", () => {
+describeDeeper("a student's repeat command", (isDeep) => {
+  const size = isDeep ? {} : { nodes: 1 };
   const folder = temporaryFolder();
   const at = (...names: readonly string[]): string => join(folder(), ...names);
 
@@ -57,7 +57,7 @@ describe("a student's repeat command", () => {
       const handout = await runCommand(['grade', 'init', ...flags, '--out', at('mi tarea')]);
       assert.equal(handout.code, 0, handout.stderr);
       cpSync(program, at('mi tarea', path), { recursive: true });
-      if (!isLong) writeFiles(at('mi tarea', path), { 'quorum.mjs': alone });
+      if (!isDeep) writeFiles(at('mi tarea', path), { 'quorum.mjs': alone });
       cpSync(at('mi tarea'), at('teacher/equipo-1'), { recursive: true });
 
       const out = at('teacher/grades');

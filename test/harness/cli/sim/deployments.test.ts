@@ -4,7 +4,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { whyNoNamespaces } from '../../../../harness/runtime/netns/machine.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
-import { isLong, itLong, itLongUnless } from '../../../depth.ts';
+import { describeDeeper, itLong, itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython } from '../../guests/python/running.ts';
@@ -51,9 +51,9 @@ export default {
 };
 `;
 
-describe('sim with a submission', () => {
+describeDeeper('sim with a submission', (isDeep) => {
   const folder = temporaryFolder();
-  const seedCount = isLong ? '2' : '1';
+  const seedCount = isDeep ? '2' : '1';
 
   function writeSubmission(fields: object, client: string): void {
     const manifest = {

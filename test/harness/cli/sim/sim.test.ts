@@ -6,7 +6,7 @@ import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { exitCodes } from '../../../../harness/contract/exit.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { runCommand, startCommand } from '../../../command.ts';
-import { isLong, itLong } from '../../../depth.ts';
+import { itDeeper, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 interface SimJson {
@@ -55,8 +55,8 @@ describe('npm run sim', () => {
     assert.notEqual(other.json.hash, one.json.hash);
   });
 
-  it('exits 1 when a bug is found, and the repro line of a failure repeats it', async () => {
-    const seeds = isLong ? ['--seeds', '40', '--seed', '51'] : ['--seeds', '2', '--seed', '57'];
+  itDeeper('exits 1 when a bug is found, and the repro line of a failure repeats it', async (isDeep) => {
+    const seeds = isDeep ? ['--seeds', '40', '--seed', '51'] : ['--seeds', '2', '--seed', '57'];
     const bug = ['--bug', 'votes-twice', '--nodes', '3', ...seeds];
     const { code, json } = await simulate(...bug);
     assert.equal(code, exitCodes.invalid);
@@ -122,8 +122,8 @@ describe('npm run sim', () => {
   describe('in shards', () => {
     const folder = temporaryFolder();
 
-    it('gives the same result as an unsharded campaign after merging', async () => {
-      const campaign = ['--bug', 'votes-twice', '--seeds', isLong ? '20' : '5', '--seed', '1'];
+    itDeeper('gives the same result as an unsharded campaign after merging', async (isDeep) => {
+      const campaign = ['--bug', 'votes-twice', '--seeds', isDeep ? '20' : '5', '--seed', '1'];
       const { json: whole } = await simulate(...campaign);
       const files = await Promise.all(
         [3, 1, 2].map(async (number) => {

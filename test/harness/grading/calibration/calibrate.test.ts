@@ -3,7 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { calibrationJson, calibrationTables } from '../../../../harness/cli/grade/calibrationTables.ts';
 import { calibrate } from '../../../../harness/grading/calibration/calibrate.ts';
-import { isLong } from '../../../depth.ts';
+import { itDeeper } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { assertSpanish } from '../../cli/spanish.ts';
@@ -11,22 +11,25 @@ import { assertSpanish } from '../../cli/spanish.ts';
 describe('calibrating a rubric file', () => {
   const folder = temporaryFolder();
 
-  it('leaves out the bugs to which a test does not apply, such as set bugs under a counter test', async () => {
-    const rubric = join(folder(), 'rubric.json');
-    const item = { id: 'once', title: 'Once', points: 1, tests: ['counted-twice'] };
-    const runtime = isLong ? 'process' : 'sim';
-    writeFileSync(rubric, JSON.stringify({ title: 'Counter', model: 'crdt', runtime, items: [item] }));
-    const { items, bugs, missed } = await calibrate({
-      rubric,
-      runs: 0,
-      styles: 0,
-      jobs: isLong ? 2 : 1,
-      out: join(folder(), 'out'),
-    });
-    assert.deepEqual(items[0]?.catches, ['merge-adds']);
-    assert(items[0].tried < bugs.length);
-    assert.equal(missed.length, bugs.length - 1);
-  });
+  itDeeper(
+    'leaves out the bugs to which a test does not apply, such as set bugs under a counter test',
+    async (isDeep) => {
+      const rubric = join(folder(), 'rubric.json');
+      const item = { id: 'once', title: 'Once', points: 1, tests: ['counted-twice'] };
+      const runtime = isDeep ? 'process' : 'sim';
+      writeFileSync(rubric, JSON.stringify({ title: 'Counter', model: 'crdt', runtime, items: [item] }));
+      const { items, bugs, missed } = await calibrate({
+        rubric,
+        runs: 0,
+        styles: 0,
+        jobs: isDeep ? 2 : 1,
+        out: join(folder(), 'out'),
+      });
+      assert.deepEqual(items[0]?.catches, ['merge-adds']);
+      assert(items[0].tried < bugs.length);
+      assert.equal(missed.length, bugs.length - 1);
+    },
+  );
 
   it('does not call a bug missed if it is interrupted before grading it', async () => {
     const out = join(folder(), 'interrupted');

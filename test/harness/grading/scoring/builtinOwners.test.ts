@@ -3,18 +3,18 @@ import { isShownBy } from '../../../../harness/directed/directedTest.ts';
 import { directedTestNamed } from '../../../../harness/directed/index.ts';
 import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { findingsOf } from '../../../../harness/grading/scoring/owners.ts';
-import { isLong } from '../../../depth.ts';
+import { itDeeper } from '../../../depth.ts';
 import { symptoms as anomalies, type Result } from './examinations.ts';
 import { allRecords, gradesFrom, paperOf } from './marked.ts';
 
 describe('each built-in rubric', () => {
   for (const [model, rubric] of Object.entries(rubrics))
-    it(`takes points for whatever goes wrong in a test: ${model}`, () => {
+    itDeeper(`takes points for whatever goes wrong in a test: ${model}`, (isDeep) => {
       const paper = paperOf(rubric);
       const violations = anomalies.map((symptom): Result => ({ outcome: 'violated', symptoms: [symptom] }));
       const failures: readonly Result[] = [...violations, { outcome: 'vacuous', isUnavailable: true }];
       // CI tries the first test of each item.
-      for (const test of rubric.items.flatMap(({ tests = [] }) => (isLong ? tests : tests.slice(0, 1))))
+      for (const test of rubric.items.flatMap(({ tests = [] }) => (isDeep ? tests : tests.slice(0, 1))))
         for (const result of failures.flatMap((one): Result[] => [one, { ...one, meetsOwnChecks: true }])) {
           const grades = gradesFrom(
             paper,

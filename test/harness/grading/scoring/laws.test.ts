@@ -9,7 +9,7 @@ import { directedTestNamed, directedTests } from '../../../../harness/directed/i
 import { inHundredths, pointsLostIn } from '../../../../harness/grading/scoring/itemGrade.ts';
 import { mark } from '../../../../harness/grading/scoring/mark.ts';
 import { findingsOf } from '../../../../harness/grading/scoring/owners.ts';
-import { isLong } from '../../../depth.ts';
+import { describeDeeper } from '../../../depth.ts';
 import {
   examination,
   itemNamed,
@@ -28,7 +28,7 @@ import {
 } from './examinations.ts';
 import { allRecords, gradesFrom, marked, neededRecords, paperOf, searchResult } from './marked.ts';
 
-const runs = { seed: 1, numRuns: isLong ? 10_000 : 400 };
+const runsFor = (isDeep: boolean) => ({ seed: 1, numRuns: isDeep ? 10_000 : 400 });
 
 /** From every trial. A trial that a grading skips shows nothing, so the laws about gains compare whole records. */
 function gradesOf({ rubric, results }: Examination): readonly ItemGrade[] {
@@ -114,7 +114,9 @@ function lostIn(grades: readonly ItemGrade[]): readonly string[] {
   return grades.filter(({ status }) => status !== 'passed').map(({ id }) => id);
 }
 
-describe('the marker, on any subset of the tests,', () => {
+describeDeeper('the marker, on any subset of the tests,', (isDeep) => {
+  const runs = runsFor(isDeep);
+
   it('takes an item only for what it asks, and reports what no item asks', () => {
     // No symptom stands for a program that does not recover after the steps.
     const law = fc.property(subsetOfTests, fc.constantFrom(undefined, ...allSymptoms), (given, symptom) => {
@@ -152,7 +154,9 @@ describe('the marker, on any subset of the tests,', () => {
   });
 });
 
-describe('the marker', () => {
+describeDeeper('the marker', (isDeep) => {
+  const runs = runsFor(isDeep);
+
   it('imports nothing that could read a file', () => {
     const reached = new Set(['harness/grading/scoring/mark.ts']);
     const builtIn = new Set<string>();

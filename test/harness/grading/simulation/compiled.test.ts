@@ -10,7 +10,7 @@ import { WorkerPool } from '../../../../harness/engine/workerPool.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
 import type { SimFinding, SimTask } from '../../../../harness/grading/simulation/tasks.ts';
 import { whyNoSandbox } from '../../../../harness/runtime/netns/machine.ts';
-import { isLong, itLong } from '../../../depth.ts';
+import { itDeeper, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { missingFor } from '../../guests/native/running.ts';
@@ -73,12 +73,12 @@ describe('grading a compiled program', () => {
     assert.match(trials[0]?.whyNotSimulated ?? '', why);
   }
 
-  /** Only the long run goes on to real processes. That step is the same for every reason. */
-  async function assertNotSimulated(path: string, why: RegExp): Promise<void> {
+  /** Only a further test goes on to real processes. That step is the same for every reason. */
+  async function assertNotSimulated(path: string, why: RegExp, isDeep: boolean): Promise<void> {
     const { summary, trials } = await graded(path, { tests: ['count-and-read'] }, 'sim');
     assert.equal(summary, 'withheld, sim undecided');
     assert.match(textIn(trials[0]?.why ?? '', 'en'), why);
-    if (isLong) await assertPassesForReal(path, why);
+    if (isDeep) await assertPassesForReal(path, why);
   }
 
   itLong('simulates it, and makes its real run at the full rate', async () => {
@@ -96,19 +96,37 @@ describe('grading a compiled program', () => {
     assert.equal((await graded(path, durable)).summary, 'failed, sim violated');
   });
 
-  it('gives up simulating at a call that is not supported', () =>
-    assertNotSimulated(submit('inotify_init();'), /^sim does not support the system call inotify_init/));
+  itDeeper('gives up simulating at a call that is not supported', (isDeep) =>
+    assertNotSimulated(
+      submit('inotify_init();'),
+      /^sim does not support the system call inotify_init/,
+      isDeep,
+    ),
+  );
 
-  itLong('gives up simulating if it is compiled at each start', () => {
-    const run = ['sh', '-c', `cc ${compilerArgs.join(' ')} && exec ./counter "$@"`, 'sh', ...args];
-    return assertNotSimulated(submit('', { build: undefined, run }), /running cc in a node/);
-  });
+  itDeeper(
+    'gives up simulating if it is compiled at each start',
+    (isDeep) => {
+      const run = ['sh', '-c', `cc ${compilerArgs.join(' ')} && exec ./counter "$@"`, 'sh', ...args];
+      return assertNotSimulated(submit('', { build: undefined, run }), /running cc in a node/, isDeep);
+    },
+    itLong,
+  );
 
-  itLong('gives up simulating if it does not repeat', function () {
-    needs(this, /\brdrand\b/.test(readFileSync('/proc/cpuinfo', 'utf8')) ? [] : ['a processor with RDRAND']);
-    const path = submit('unsigned luck; __asm__ volatile("rdrand %0" : "=r"(luck)); usleep(luck % 100000);');
-    return assertNotSimulated(path, /^two runs of one seed differed/);
-  });
+  itDeeper(
+    'gives up simulating if it does not repeat',
+    function (isDeep) {
+      needs(
+        this,
+        /\brdrand\b/.test(readFileSync('/proc/cpuinfo', 'utf8')) ? [] : ['a processor with RDRAND'],
+      );
+      const path = submit(
+        'unsigned luck; __asm__ volatile("rdrand %0" : "=r"(luck)); usleep(luck % 100000);',
+      );
+      return assertNotSimulated(path, /^two runs of one seed differed/, isDeep);
+    },
+    itLong,
+  );
 
   itLong('ends a run at its limit of system calls', async () => {
     const submission = submit('', { build: undefined });
@@ -129,18 +147,22 @@ describe('grading a compiled program', () => {
     return assertPassesForReal(path, /^real processes are much faster: a run made/);
   });
 
-  itLong('gives up simulating if this machine lacks the tools', async () => {
-    const path = submit('', { build: undefined });
-    execFileSync('cc', compilerArgs, { cwd: path });
-    const tools = join(folder(), 'tools');
-    mkdirSync(tools);
-    writeFileSync(join(tools, 'cc'), '#!/bin/sh\necho "error: no headers" >&2\nexit 1\n', { mode: 0o755 });
-    const { PATH } = process.env;
-    process.env['PATH'] = `${tools}:${PATH}`;
-    try {
-      await assertNotSimulated(path, /without the C headers/);
-    } finally {
-      process.env['PATH'] = PATH;
-    }
-  });
+  itDeeper(
+    'gives up simulating if this machine lacks the tools',
+    async (isDeep) => {
+      const path = submit('', { build: undefined });
+      execFileSync('cc', compilerArgs, { cwd: path });
+      const tools = join(folder(), 'tools');
+      mkdirSync(tools);
+      writeFileSync(join(tools, 'cc'), '#!/bin/sh\necho "error: no headers" >&2\nexit 1\n', { mode: 0o755 });
+      const { PATH } = process.env;
+      process.env['PATH'] = `${tools}:${PATH}`;
+      try {
+        await assertNotSimulated(path, /without the C headers/, isDeep);
+      } finally {
+        process.env['PATH'] = PATH;
+      }
+    },
+    itLong,
+  );
 });

@@ -3,13 +3,14 @@ import assert from 'node:assert/strict';
 import { gradeJobProgram } from '../../../../harness/build/processes.ts';
 import { WorkerPool } from '../../../../harness/engine/workerPool.ts';
 import type { SimFinding, SimTask } from '../../../../harness/grading/simulation/tasks.ts';
-import { itLong, itLongUnless } from '../../../depth.ts';
+import { describeDeeper, itLong, itLongUnless } from '../../../depth.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { missingFor } from '../../guests/native/running.ts';
 import { durable, item } from '../items.ts';
-import { labOf, store, summary, type Variant } from './lab.ts';
+import { labOf, storeFor, summary, type Variant } from './lab.ts';
 
-describe('grading with a fallback', () => {
+describeDeeper('grading with a fallback', (isDeep) => {
+  const store = storeFor(isDeep);
   const { submit, graded } = labOf(store);
   const spawning = `import { execFileSync } from 'node:child_process';\nexecFileSync('true');\n${store.source}`;
 

@@ -5,11 +5,10 @@ import { basename, join } from 'node:path';
 import type { Rubric, SubmissionGrade } from '../../../../harness/contract/grading.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
-import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { lineOf } from '../items.ts';
 
-interface Program {
+export interface Program {
   readonly source: string;
   readonly rules?: Pick<Rubric, 'nodes'>;
 }
@@ -43,7 +42,7 @@ export const singleNode: Program = {
   rules: { nodes: 1 },
 };
 /** For decisions that need no replication. A single node has no heartbeats to simulate, and no pace to measure. */
-export const store: Program = isLong ? raft : singleNode;
+export const storeFor = (isDeep: boolean): Program => (isDeep ? raft : singleNode);
 
 export function summary(one: SubmissionGrade | undefined): readonly string[] {
   return (one?.items ?? []).map(lineOf);

@@ -4,11 +4,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { simulate } from '../../../../harness/campaign/simulate.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
-import { itLong } from '../../../depth.ts';
+import { describeDeeper, itLong } from '../../../depth.ts';
 import { durable, item } from '../items.ts';
-import { labOf, store, summary } from './lab.ts';
+import { labOf, storeFor, summary } from './lab.ts';
 
-describe('grading in virtual time', () => {
+describeDeeper('grading in virtual time', (isDeep) => {
+  const store = storeFor(isDeep);
   const { folder, submit, graded } = labOf(store);
 
   it('starts the program and runs it once under faults on real processes, and simulates the rest', async () => {

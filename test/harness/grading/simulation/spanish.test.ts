@@ -7,15 +7,15 @@ import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts
 import { feedbackOf } from '../../../../harness/grading/exports/feedback.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
 import { commandIn } from '../../../../harness/text/commandIn.ts';
-import { isLong } from '../../../depth.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { englishWord, textOfPage } from '../../../english.ts';
-import { store } from './lab.ts';
+import { raft, singleNode, type Program } from './lab.ts';
 
 const refusing = `import { createServer } from 'node:http';
 createServer((_, response) => response.writeHead(405).end('no')).listen(process.argv[3]);`;
 
-const students = {
+const studentsOf = (store: Program) => ({
   api: { source: refusing, manifest: {}, told: /esta ruta no acepta/ },
   arranque: { source: 'process.exit(3);', manifest: {}, told: /terminó con el código 3/ },
   manifiesto: {
@@ -24,19 +24,18 @@ const students = {
     told: /campo desconocido 'durabel'/,
   },
   memoria: { source: store.source, manifest: { env: { TRAITS: 'in-memory' } }, told: /ya había confirmado/ },
-  ...(isLong && {
+  ...(store === raft && {
     termino: {
       source: store.source,
       manifest: { env: { TRAITS: 'forgets-term' }, state: '/state' },
       told: /son ambos líderes/,
     },
   }),
-};
+});
 
 const rubric = {
   title: 'Práctica',
   model: 'raft',
-  ...store.rules,
   runtime: 'auto',
   items: [
     { id: 'arranca', title: 'Arranca', points: 1, tests: ['write-and-read'] },
@@ -44,7 +43,7 @@ const rubric = {
   ],
 };
 
-function englishIn(text: string): readonly string[] {
+function englishIn(text: string, store: Program): readonly string[] {
   // The program's own source lines and messages stay as they are.
   const lines = text
     .replaceAll(/not found|not the leader|from: |^ *\d+ {2}.*/gm, '')
@@ -57,14 +56,15 @@ describe('a Spanish grading', () => {
   const folder = temporaryFolder();
   const at = (...names: string[]): string => join(folder(), ...names);
 
-  function gradeClass(): Promise<Gradebook> {
+  function gradeClass(store: Program): Promise<Gradebook> {
+    const students = studentsOf(store);
     const run = ['node', 'raft.mjs', '{id}', '{port}', '{peerPorts}', '{dataDir}'];
     for (const [name, { source, manifest }] of Object.entries(students)) {
       mkdirSync(at(name));
       writeFileSync(at(name, 'raft.mjs'), source);
       writeFileSync(at(name, 'submission.json'), JSON.stringify({ name, model: 'raft', run, ...manifest }));
     }
-    writeFileSync(at('rubric.json'), JSON.stringify(rubric));
+    writeFileSync(at('rubric.json'), JSON.stringify({ ...rubric, ...store.rules }));
     const submissions = Object.keys(students).map((name) => at(name));
     return grade({
       submissions,
@@ -87,11 +87,11 @@ describe('a Spanish grading', () => {
     return stdout + stderr;
   }
 
-  it('has no English in its pages, its evidence or the output of its repeat commands', async () => {
-    const book = await gradeClass();
+  async function assertNoEnglish(store: Program): Promise<void> {
+    const book = await gradeClass(store);
     assert.deepEqual(schemaProblems('gradebook', book), []);
     const texts = [textOfPage(at('out', 'index.html')), readFileSync(at('out', 'grades.csv'), 'utf8')];
-    for (const [name, { told }] of Object.entries(students)) {
+    for (const [name, { told }] of Object.entries(studentsOf(store))) {
       const submission = book.submissions.find((one) => one.name === name)!;
       assert.match(feedbackOf(submission, 'es'), told);
       assert.match(feedbackOf(submission, 'en'), englishWord);
@@ -103,6 +103,11 @@ describe('a Spanish grading', () => {
       if (name === 'manifiesto') continue;
       texts.push(textOfPage(at('out', trial!.evidence!, 'report.html')), outputOf(trial!.repeat, at(name)));
     }
-    assert.deepEqual(englishIn(texts.join('\n')), []);
-  });
+    assert.deepEqual(englishIn(texts.join('\n'), store), []);
+  }
+
+  it('has no English in its pages, its evidence or the output of its repeat commands', () =>
+    assertNoEnglish(singleNode));
+
+  itLong('has none for a cluster either, in which an invariant breaks', () => assertNoEnglish(raft));
 });

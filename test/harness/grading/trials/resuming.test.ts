@@ -10,7 +10,7 @@ import { Journal } from '../../../../harness/grading/trials/journal.ts';
 import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
 import { runItems } from '../../../../harness/grading/trials/runItems.ts';
 import type { Runners } from '../../../../harness/grading/trials/runners.ts';
-import { isLong } from '../../../depth.ts';
+import { itDeeper } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { examination, violation, type Result } from '../scoring/examinations.ts';
 import { runnersOf } from './givenResults.ts';
@@ -77,25 +77,28 @@ describe('the marks of students with equal files', () => {
     return Object.fromEntries(await Promise.all(grading).finally(() => journal.close()));
   }
 
-  it("depend neither on resuming, classmates, shards, the journal's order nor run folders", () => {
-    const law = fc.asyncProperty(examination, students, async ({ rubric }, { ana, bo, cy }) => {
-      const out = newFolder();
-      const whole = await gradeClass(rubric, { ana, bo, cy }, out);
-      const shards = [
-        await gradeClass(rubric, { cy, ana }, newFolder()),
-        await gradeClass(rubric, { bo }, newFolder()),
-      ];
-      assert.deepEqual(Object.assign({}, ...shards), whole);
+  itDeeper(
+    "depend neither on resuming, classmates, shards, the journal's order nor run folders",
+    (isDeep) => {
+      const law = fc.asyncProperty(examination, students, async ({ rubric }, { ana, bo, cy }) => {
+        const out = newFolder();
+        const whole = await gradeClass(rubric, { ana, bo, cy }, out);
+        const shards = [
+          await gradeClass(rubric, { cy, ana }, newFolder()),
+          await gradeClass(rubric, { bo }, newFolder()),
+        ];
+        assert.deepEqual(Object.assign({}, ...shards), whole);
 
-      const resumed = (): Promise<Marks> => gradeClass(rubric, { cy: [], bo: [], ana: [] }, out);
-      assert.deepEqual(await resumed(), whole);
-      const file = join(out, 'journal.jsonl');
-      const lines = readFileSync(file, 'utf8').trimEnd().split('\n');
-      writeFileSync(file, `${lines.toReversed().join('\n')}\n`);
-      assert.deepEqual(await resumed(), whole);
-      rmSync(join(out, 'runs'), { recursive: true, force: true });
-      assert.deepEqual(await resumed(), whole);
-    });
-    return fc.assert(law, { seed: 1, numRuns: isLong ? 200 : 10 });
-  });
+        const resumed = (): Promise<Marks> => gradeClass(rubric, { cy: [], bo: [], ana: [] }, out);
+        assert.deepEqual(await resumed(), whole);
+        const file = join(out, 'journal.jsonl');
+        const lines = readFileSync(file, 'utf8').trimEnd().split('\n');
+        writeFileSync(file, `${lines.toReversed().join('\n')}\n`);
+        assert.deepEqual(await resumed(), whole);
+        rmSync(join(out, 'runs'), { recursive: true, force: true });
+        assert.deepEqual(await resumed(), whole);
+      });
+      return fc.assert(law, { seed: 1, numRuns: isDeep ? 200 : 10 });
+    },
+  );
 });

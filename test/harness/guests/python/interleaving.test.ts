@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand, type CommandResult } from '../../../command.ts';
-import { isLong, itLong } from '../../../depth.ts';
+import { itDeeper, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { missingFor } from '../native/running.ts';
@@ -59,10 +59,10 @@ describe('a Python program in the simulator', function () {
     return (await campaignOf(...args)).code;
   }
 
-  it('loses an update without a lock, in the default seeds', async () => {
+  itDeeper('loses an update without a lock, in the default seeds', async (isDeep) => {
     const flags = (seeds: number): string => `--faults none --seed 1 --seeds ${seeds}`;
     assert.equal(await exitCodeOf(['no-lock'], flags(8)), 1);
-    assert.equal(await exitCodeOf([], flags(isLong ? 8 : 3)), 0);
+    assert.equal(await exitCodeOf([], flags(isDeep ? 8 : 3)), 0);
   });
 
   itLong('loses what it has not synced in a power loss, but not in a kill', async () => {

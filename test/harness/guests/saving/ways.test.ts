@@ -4,7 +4,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { readScenario } from '../../../../harness/campaign/stored/scenarioFile.ts';
 import { missingForPowerLoss } from '../../../../harness/runtime/power/unplug.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
-import { isLong, itLong } from '../../../depth.ts';
+import { itFurther, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { written } from '../../targets/custom/virtual/simulated.ts';
@@ -12,7 +12,7 @@ import { missingFor } from '../native/running.ts';
 import { missingPython, pythonWith } from '../python/running.ts';
 
 const test = 'test/harness/guests/saving/save.mjs';
-const sim = `sim --seeds ${isLong ? 3 : 1} --jobs 1 --no-shrink`;
+const sim = 'sim --jobs 1 --no-shrink';
 const commands = {
   javascript: `${sim} --set language=javascript`,
   python: sim,
@@ -32,21 +32,23 @@ interface Row {
   readonly cause?: RegExp;
   /** Only a power loss at a file call is likely to show it. */
   readonly isRare?: true;
-  /** The runtimes that are tried outside the long tests. */
+  /** The runtimes that CI tries, with one seed. */
   readonly quick?: readonly Runtime[];
+  /** Those that a release tries. With `quick`, they give each runtime a loss and a survival. */
+  readonly long?: readonly Runtime[];
 }
 
 const table: readonly Row[] = [
-  { way: 'append', damage: 'cut', cause: unsynced },
-  { way: 'rename', damage: 'cut', cause: unsynced },
-  { way: 'truncate-late', damage: 'cut', cause: truncated },
-  { way: 'truncate-sync', damage: 'cut', cause: truncated, isRare: true },
+  { way: 'append', damage: 'cut', cause: unsynced, long: ['real'] },
+  { way: 'rename', damage: 'cut', cause: unsynced, long: ['native'] },
+  { way: 'truncate-late', damage: 'cut', cause: truncated, long: ['javascript', 'real'] },
+  { way: 'truncate-sync', damage: 'cut', cause: truncated, isRare: true, long: ['native'] },
   { way: 'shrink-sync', damage: 'cut', cause: truncated, isRare: true, quick: ['python'] },
-  { way: 'overwrite-late', damage: 'tear', cause: torn },
-  { way: 'append-late-keeps-tail', damage: 'tear', cause: torn },
-  { way: 'append-late-keeps-tail', damage: 'cut' },
-  { way: 'append-late', damage: 'tear' },
-  { way: 'rename-sync', damage: 'cut' },
+  { way: 'overwrite-late', damage: 'tear', cause: torn, long: ['python', 'real'] },
+  { way: 'append-late-keeps-tail', damage: 'tear', cause: torn, long: ['native'] },
+  { way: 'append-late-keeps-tail', damage: 'cut', long: ['python'] },
+  { way: 'append-late', damage: 'tear', long: ['native'] },
+  { way: 'rename-sync', damage: 'cut', long: ['real'] },
   { way: 'rename-sync-folder', damage: 'tear', quick: ['javascript'] },
 ];
 
@@ -61,13 +63,19 @@ describe('a way to save a file', function () {
   this.timeout(150_000);
   const folder = temporaryFolder();
 
-  function run(runtime: Runtime, way: string, ...flags: readonly string[]): Promise<CommandResult> {
+  function run(
+    runtime: Runtime,
+    way: string,
+    seeds: number,
+    ...flags: readonly string[]
+  ): Promise<CommandResult> {
     // The timing of a real run is a matter of chance, so it gets more power losses.
     const seconds = runtime === 'real' ? 15 : 5;
     const line = `${commands[runtime]} --system ${test} --set way=${way} --rate 40 --seed 1 --time-limit ${seconds}`;
+    const more = runtime === 'real' ? flags : ['--seeds', String(seeds), ...flags];
     // A version manager's `python3` is a shell script, which the native guest would run at every restart.
     const PATH = [dirname(pythonWith() ?? ''), process.env['PATH']].join(delimiter);
-    return runCommand([...line.split(' '), ...flags, '--out', folder()], 120, { ...process.env, PATH });
+    return runCommand([...line.split(' '), ...more, '--out', folder()], 120, { ...process.env, PATH });
   }
 
   function scheduleOf(runtime: Runtime, damage: Row['damage']): string {
@@ -80,20 +88,25 @@ describe('a way to save a file', function () {
     return written(folder(), 'schedule.json', JSON.stringify(losses));
   }
 
-  for (const { way, damage, cause, isRare, quick = [] } of table)
+  for (const { way, damage, cause, isRare, quick = [], long = [] } of table)
     for (const runtime of Object.keys(commands) as Runtime[]) {
       if (isRare && runtime === 'real') continue;
-      const define = quick.includes(runtime) ? it : itLong;
-      define(`${way} ${cause ? 'loses writes in' : 'survives'} a ${damage} (${runtime})`, async function () {
-        needs(this, await missingIn(runtime));
-        const { code, stdout, stderr } = await run(runtime, way, '--schedule', scheduleOf(runtime, damage));
-        assert.equal(code, cause ? 1 : 0, stdout + stderr);
-        if (cause) assert.match(stdout.replace(/\s+/g, ' '), cause);
-      });
+      const title = `${way} ${cause ? 'loses writes in' : 'survives'} a ${damage} (${runtime})`;
+      const withSeeds = (seeds: number): Mocha.AsyncFunc =>
+        async function () {
+          needs(this, await missingIn(runtime));
+          const schedule = scheduleOf(runtime, damage);
+          const { code, stdout, stderr } = await run(runtime, way, seeds, '--schedule', schedule);
+          assert.equal(code, cause ? 1 : 0, stdout + stderr);
+          if (cause) assert.match(stdout.replace(/\s+/g, ' '), cause);
+        };
+      if (quick.includes(runtime)) it(title, withSeeds(1));
+      const define = long.includes(runtime) ? itLong : itFurther;
+      define(title, withSeeds(3));
     }
 
   it('is not said to have thrown when the power fails at one of its calls', async () => {
-    const { code, stdout } = await run('javascript', 'append', '--faults', 'disk');
+    const { code, stdout } = await run('javascript', 'append', 1, '--faults', 'disk');
     assert.equal(code, 1, stdout);
     assert.match(stdout, /In the program:/);
     assert.doesNotMatch(stdout, /crashed with/);
@@ -102,7 +115,7 @@ describe('a way to save a file', function () {
   itLong(
     'is torn on request, and again in a replay, but not in a scenario of an earlier release',
     async () => {
-      const { stdout } = await run('javascript', 'overwrite-late', '--faults', 'disk', '--torn-writes');
+      const { stdout } = await run('javascript', 'overwrite-late', 3, '--faults', 'disk', '--torn-writes');
       assert.match(stdout.replace(/\s+/g, ' '), torn);
       assert.match(stdout, /--faults disk --torn-writes/);
       const latest = join(folder(), 'latest');

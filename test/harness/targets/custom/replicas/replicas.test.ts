@@ -7,22 +7,21 @@ import { definitionOf } from '../../../../../harness/targets/custom/load.ts';
 import { decodeContent, encodeContent } from '../../../../../harness/targets/custom/replicas/content.ts';
 import { realPlatform } from '../../../../../harness/targets/custom/replicas/platform.ts';
 import { runCommand } from '../../../../command.ts';
-import { isLong, itLong, itLongUnless } from '../../../../depth.ts';
+import { describeDeeper, itLong, itLongUnless } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
-import { errorOf, passingSeeds, searched, simulated, written } from '../virtual/simulated.ts';
+import { errorOf, searched, simulated, written } from '../virtual/simulated.ts';
 import { logs } from './logs.ts';
 
-/** With a given rate, a seed has few operations and keys. */
-const brief = { seeds: 1, timeLimit: 1, shrink: false, ...(!isLong && { rate: 30 }) };
-
-describe('defineReplicas', function () {
+describeDeeper('defineReplicas', function (isDeep) {
   this.timeout(150_000);
+  /** With a given rate, a seed has few operations and keys. */
+  const brief = { seeds: 1, timeLimit: 1, shrink: false, ...(!isDeep && { rate: 30 }) };
   const folder = temporaryFolder();
   const fileWith = (fields: string): string => written(folder(), 'logs.mjs', logs(fields));
 
   it('reports an exception in an operation as a crash, with its line', async () => {
     const file = fileWith('operations: { add: (logs) => logs.n4.push(1) }');
-    const { message } = await errorOf(simulated(file, { ...brief, shrink: isLong }));
+    const { message } = await errorOf(simulated(file, { ...brief, shrink: isDeep }));
     assert.match(message, /crashed with TypeError.*\n +at logs.mjs:19/);
   });
 
@@ -144,7 +143,7 @@ describe('defineReplicas', function () {
     const file = 'test/examples/yjs/yjs.ordeal.ts';
     const code = readFileSync(file, 'utf8').replace(/^.*\n/, '');
     assert.ok(readFileSync('harness/docs/simulated-tests.md', 'utf8').includes(code));
-    await simulated(file, { seeds: isLong ? passingSeeds : 1, out: folder() });
+    await simulated(file, { seeds: isDeep ? 10 : 1, out: folder() });
   });
 
   it('copies a message exactly, or rejects it', () => {

@@ -1,18 +1,18 @@
 /** `defineReplicas`: its transport keeps its promises, and takes every liberty that it is given. */
 import assert from 'node:assert/strict';
 import { openCampaign } from '../../../../../harness/campaign/workers.ts';
-import { isLong, itLongUnless } from '../../../../depth.ts';
+import { describeDeeper, itLongUnless } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { searched, simulated, written } from '../virtual/simulated.ts';
 import { logs } from './logs.ts';
 
-describe('defineReplicas', function () {
+describeDeeper('defineReplicas', function (isDeep) {
   this.timeout(150_000);
   const folder = temporaryFolder();
   const fileWith = (fields: string): string => written(folder(), 'logs.mjs', logs(fields));
 
   it('delivers every message once and in order, under all its faults', async () => {
-    assert.deepEqual((await simulated(fileWith(''), { seeds: isLong ? 15 : 5, rate: 300 })).warnings, []);
+    assert.deepEqual((await simulated(fileWith(''), { seeds: isDeep ? 15 : 5, rate: 300 })).warnings, []);
   });
 
   for (const liberty of ['loses', 'duplicates', 'reorders'])
@@ -27,7 +27,7 @@ describe('defineReplicas', function () {
         const repaired = await searched(file, {
           concurrency,
           set: [`repair=${liberty}`],
-          ...(!isLong && { seeds }),
+          ...(!isDeep && { seeds }),
         });
         assert.equal(repaired.valid, true);
       },

@@ -10,16 +10,12 @@ import {
   type SimulateOptions,
   type SimulationResult,
 } from '../../../../../harness/index.ts';
-import { isLong } from '../../../../depth.ts';
 
 export function written(folder: string, name: string, text: string): string {
   const file = join(folder, name);
   writeFileSync(file, text);
   return file;
 }
-
-/** The seeds of a campaign that is expected to pass. One that fails stops by itself. */
-export const passingSeeds = isLong ? 10 : 3;
 
 /** A short campaign, which stores its failure beside the file. */
 export function simulated(file: string, options: SimulateOptions = {}): Promise<SimulationResult> {

@@ -5,11 +5,11 @@ import { createServer, type AddressInfo } from 'node:net';
 import { planTrial } from '../../../../../harness/campaign/trials/trialPlan.ts';
 import { openCampaign } from '../../../../../harness/campaign/workers.ts';
 import { runCommand } from '../../../../command.ts';
-import { isLong, itLong } from '../../../../depth.ts';
+import { itDeeper, itLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { needs } from '../../../../programs.ts';
 import { missingFor } from '../../../guests/native/running.ts';
-import { errorOf, passingSeeds, simulated, written } from './simulated.ts';
+import { errorOf, simulated, written } from './simulated.ts';
 
 const server = `import { createServer } from 'node:http';
   const last = {};
@@ -40,7 +40,7 @@ describe('an own test in virtual time', function () {
     return written(folder(), 'tickets.mjs', text);
   }
 
-  it('shrinks its first failure, which replays until the server is fixed', async () => {
+  itDeeper('shrinks its first failure, which replays until the server is fixed', async (isDeep) => {
     const { message, result } = await errorOf(simulated(tickets(), { set: { mode: 'racy' } }));
     assert.match(
       message,
@@ -52,12 +52,12 @@ describe('an own test in virtual time', function () {
     const replay = ['sim', '--replay', result.failures[0]?.folder ?? '', '--no-store'];
     assert.equal((await runCommand(replay)).code, 1);
     written(folder(), 'server.mjs', server.replace('racy', 'never'));
-    assert.equal((await runCommand(isLong ? replay : [...replay, '--exact'])).code, 0);
+    assert.equal((await runCommand(isDeep ? replay : [...replay, '--exact'])).code, 0);
   });
 
   itLong('passes a server without a disk while a worker is killed', async () => {
     const file = tickets(`nodes: { worker, app }, faults: ['pause', { kind: 'kill', role: 'worker' }]`);
-    assert.deepEqual((await simulated(file, { seeds: passingSeeds })).warnings, []);
+    assert.deepEqual((await simulated(file, { seeds: 10 })).warnings, []);
   });
 
   it('plans every declared fault, no other, and an aimed one only at its aim', async () => {
