@@ -11,6 +11,7 @@ export { gradePairs, type PairGrade, type PairOptions, type PairSample } from '.
 export type { StyleGrade, StyleResults } from './calibration/gradeStyles.ts';
 export { failsCalibration, type UnitProgramGrade } from './calibration/gradeUnit.ts';
 export type { ItemStats } from './calibration/itemStats.ts';
+export { fieldsOf } from './calibration/measuredMark.ts';
 export { proxyPercentMax } from './calibration/ranking.ts';
 export { decideGrades } from './decisions/decide.ts';
 export { dryRun, type DryRun, type SubmissionPreview } from './dryRun.ts';

@@ -4,17 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Runtime } from '../../harness/contract/grading.ts';
 import { whyNotGradable } from '../../harness/grading/calibration/gradeStyles.ts';
-import { misattributionsOf } from '../../harness/grading/calibration/misattributions.ts';
 import { families } from '../../harness/grading/catalogue/index.ts';
 import { variantName, writeVariant, type Variant } from '../../harness/grading/catalogue/variant.ts';
-import {
-  deductions,
-  gradeVariant,
-  harmfulIn,
-  isCaught,
-  isHidden,
-  rubricOf,
-} from '../harness/grading/catalogue/rule.ts';
+import { deductions, harmfulIn, isHidden, rubricOf } from '../harness/grading/catalogue/rule.ts';
 import type { Unit } from './unit.ts';
 
 /** Rough durations of one directed test, and of a whole grading. */
@@ -75,31 +67,6 @@ function catchesMistakes(
   };
 }
 
-/** Without this, the rule would hold for a rubric that catches nothing. */
-const baseUnits = families.map((family) =>
-  catchesMistakes(
-    'is caught at each mistake',
-    { family, hasState: true },
-    'sim',
-    async (mistaken) => !(await isCaught(mistaken, 'sim')),
-  ),
-);
-
-const lossUnits = families.flatMap((family) =>
-  family.mistakes.map((mistake): Unit => ({
-    name: `losses: ${family.model} ${mistake.name}`,
-    seconds: gradingSeconds.sim,
-    lacking: () => lackingFor({ family }),
-    run: async () => {
-      const { items } = await gradeVariant({ family, mistake, hasState: true }, rubricOf(family, 'sim'));
-      const wrong = misattributionsOf(family.model, mistake.name, items).map(
-        ({ kind, item }) => `${kind} ${item}`,
-      );
-      return { passed: wrong.length === 0, figure: wrong.join(', ') || 'as expected' };
-    },
-  })),
-);
-
 function ruleUnits(variant: Variant, runtime: Runtime): readonly Unit[] {
   const marks = keepsMarks(variant, runtime);
   if (variant.style === undefined) return [marks];
@@ -122,8 +89,6 @@ const variants: readonly Variant[] = families.flatMap((family) => {
 const realVariants = variants.filter(({ style, hasState }) => style === undefined || hasState !== true);
 
 export const styleUnits: readonly Unit[] = [
-  ...baseUnits,
-  ...lossUnits,
   ...variants.flatMap((variant) => ruleUnits(variant, 'sim')),
   ...realVariants.flatMap((variant) => ruleUnits(variant, 'process')),
 ];

@@ -6,6 +6,7 @@ import { defaultRunUnits } from './defaultRuns.ts';
 import { foundUnits } from './found.ts';
 import { fuzzUnits } from './fuzz.ts';
 import { maelstromUnits } from './maelstrom.ts';
+import { markUnits } from './marks.ts';
 import { modelUnits } from './models.ts';
 import { mutationUnits } from './mutation/units.ts';
 import { nativeUnits } from './native.ts';
@@ -102,6 +103,11 @@ export const kinds: readonly Kind[] = [
   { module: 'test/long/defaultRuns.ts', units: defaultRunUnits, folders: ['harness/run/situations'] },
   { module: 'test/long/benchmark.ts', units: [harnessBenchmark], folders: ['harness/selfbench'] },
   { module: 'test/long/staleness.ts', units: stalenessUnits, folders: ['harness/bench', 'harness/latency'] },
+  {
+    module: 'test/long/marks.ts',
+    units: markUnits,
+    folders: ['harness/grading', 'harness/directed/tests', 'harness/directed/units'],
+  },
   {
     module: 'test/long/styles.ts',
     units: styleUnits,

@@ -1,11 +1,12 @@
 /** Formats a calibration as JSON or as Markdown tables: one row per item, one for the whole rubric, and the styles. */
 import { wilson } from '../../base/wilson.ts';
-import type {
-  Calibration,
-  ItemStats,
-  StyleGrade,
-  StyleResults,
-  UnitProgramGrade,
+import {
+  fieldsOf,
+  type Calibration,
+  type ItemStats,
+  type StyleGrade,
+  type StyleResults,
+  type UnitProgramGrade,
 } from '../../grading/index.ts';
 import { textIn, type Text } from '../../contract/grading.ts';
 import type { Language } from '../../contract/language.ts';
@@ -70,6 +71,7 @@ export function calibrationTables(
     ...missed.map((bug, at) => `${at === 0 ? '\n' : ''}${words.missed(bug, model)}`),
     ...misattributionLines(misattributions, words),
     ...rankingLines(unit ?? [], words),
+    ...changeLines(unit ?? [], words),
     ...styleLines(styles, language, columns),
     '',
   ].join('\n');
@@ -84,6 +86,18 @@ function rankingLines(unit: readonly UnitProgramGrade[], words: CalibrationWords
     misranked === undefined ? [] : [words.ranking(name, words.misranked[misranked])],
   );
   return lines.length === 0 ? [] : ['', ...lines];
+}
+
+function changeLines(unit: readonly UnitProgramGrade[], words: CalibrationWords): readonly string[] {
+  const lines = unit.flatMap(({ name, changed }) =>
+    changed === undefined
+      ? []
+      : [
+          words.changed(name, fieldsOf(changed.from).join(', ')),
+          ...fieldsOf(changed.to).map((field) => `  ${field}`),
+        ],
+  );
+  return lines.length === 0 ? [] : ['', words.changes, ...lines];
 }
 
 function misattributionLines(

@@ -27,6 +27,9 @@ const english = {
     'not-above-starter': 'has one mistake and serves the basic requests, but gets no more than the starter',
   },
   ranking: (program: string, flaw: string): string => `Ranking: ${program} ${flaw}.`,
+  changes:
+    'These marks differ from mistakes.yaml, as they may after a change to the rubric. If they are fair, copy them into its rows.',
+  changed: (program: string, before: string): string => `${program} (was ${before})`,
   mutants: {
     drawn: (count: number, possible: number, seed: number): string =>
       `Mutants: ${count} of ${possible} possible, with seed ${seed}.`,
@@ -91,6 +94,9 @@ export const calibrationWords: ByLanguage<CalibrationWords> = {
         'tiene un solo error y atiende las solicitudes básicas, pero no supera al código inicial',
     },
     ranking: (program, flaw) => `Orden de las notas: ${program} ${flaw}.`,
+    changes:
+      'Estas notas difieren de mistakes.yaml, como puede ocurrir tras cambiar la rúbrica. Si son justas, cópialas en sus filas.',
+    changed: (program, before) => `${program} (antes ${before})`,
     mutants: {
       drawn: (count, possible, seed) => `Mutantes: ${count} de ${possible} posibles, con la semilla ${seed}.`,
       counts: (caught, survived, withheld) =>

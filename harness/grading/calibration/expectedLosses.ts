@@ -1,6 +1,6 @@
 /**
- * What each planted mistake costs under the built-in rubrics: the catalogue's mistakes, then the reference model's bugs. A row
- * follows from the titles of the items, never from a grading. A blocked item counts as lost.
+ * What each bug of a reference model costs under its built-in rubric, with any seeds. A row follows from the titles of the items,
+ * never from a grading. A blocked item counts as lost.
  */
 
 /** Ids of items. */
@@ -22,23 +22,8 @@ const loses = (must: readonly string[], may: readonly string[] = []): Losses => 
 const forgets = loses(['durable']);
 /** Replicas that merge wrongly may also fail to take a write after a partition, a restart or a skewed clock. */
 const merging = ['conflicts', 'newer-wins', 'clocks', 'catches-up', 'durable'];
-const neverResends = loses(['catches-up'], ['conflicts', 'newer-wins', 'durable']);
-
-const replicas: Rows = {
-  'never-loads': forgets,
-  'journal-capped': forgets,
-  'no-tie-break': loses(['conflicts']),
-  'wall-clock': loses(['clocks']),
-};
 
 const eventual: Rows = {
-  ...replicas,
-  'last-arrival-wins': loses(['newer-wins'], merging),
-  'sends-once': neverResends,
-  'needs-a-peer': loses(['alone'], ['conflicts', 'newer-wins', 'durable']),
-  'versions-as-text': loses(['newer-wins'], merging),
-  'version-wraps': loses(['newer-wins']),
-
   'first-key-tie-break': loses(['conflicts']),
   'merge-keeps-local-clock': loses(['newer-wins'], merging),
   'receive-ticks-clock': loses(['newer-wins'], merging),
@@ -50,12 +35,7 @@ const eventual: Rows = {
 };
 
 const causal: Rows = {
-  ...replicas,
-  'ignores-causes': loses(['causes']),
   'last-arrival-wins': loses(['conflicts']),
-  'ranks-as-text': loses(['newer-wins'], [...merging, 'causes']),
-  'history-capped': loses(['catches-up'], ['newer-wins', 'durable']),
-
   'dependencies-ignored': loses(['causes']),
   'own-writes-only-as-dependencies': loses(['causes']),
   'context-ignored': loses(['causes']),
@@ -69,14 +49,7 @@ const causal: Rows = {
 const mergesWrongly = loses(['sum'], ['once', 'catches-up', 'durable']);
 
 const crdt: Rows = {
-  'never-loads': forgets,
-  'journal-capped': forgets,
   'merge-adds': loses(['once'], ['sum', 'catches-up', 'durable']),
-  'one-total': loses(['sum']),
-  'sends-once': loses(['catches-up'], ['sum', 'durable']),
-  'shares-as-text': mergesWrongly,
-  'share-wraps': mergesWrongly,
-
   'decrements-in-same-map': loses(['sum']),
   'counter-not-durable': forgets,
   'remove-unseen': mergesWrongly,
@@ -88,26 +61,11 @@ const crdt: Rows = {
 };
 
 /** A replica's versions and repairs can be seen only through reads. */
-const readsWrongly = loses(['fresh-reads'], ['versions', 'read-repair', 'catches-up']);
 const ordersWrongly = loses(['versions'], ['fresh-reads', 'read-repair']);
 const lacksMajority = loses(['majority'], ['fresh-reads', 'read-repair', 'versions']);
 
 const quorum: Rows = {
-  'never-loads': forgets,
-  'journal-capped': forgets,
-  'last-arrival-wins': ordersWrongly,
-  'no-tie-break': ordersWrongly,
-  'reads-locally': readsWrongly,
   'no-write-back': loses(['read-repair']),
-  'never-repairs': loses(['read-repair', 'catches-up']),
-  'version-from-own-copy': ordersWrongly,
-  'one-version-twice': ordersWrongly,
-  'greatest-value-wins': readsWrongly,
-  'ignores-failures': lacksMajority,
-  'needs-all': loses(['available'], ['fresh-reads', 'majority', 'versions', 'read-repair', 'catches-up']),
-  'versions-as-text': ordersWrongly,
-  'version-wraps': ordersWrongly,
-
   'ack-before-write': forgets,
   'hint-lost-on-crash': loses(['durable'], ['catches-up']),
   'hint-overwrites-newer': ordersWrongly,
@@ -134,14 +92,6 @@ const stopsServing = loses(['available'], [...logs, 'fresh-reads', 'majority', '
 const forgetsLog = loses(['durable'], [...logs, 'refusals']);
 
 const leaders: Rows = {
-  'never-loads': forgetsLog,
-  'journal-capped': forgets,
-  'leader-reads-locally': deposedLeaderReads,
-  'acknowledges-at-once': acknowledgesEarly,
-  'compares-before-the-log': loses(['whole']),
-  'needs-all': stopsServing,
-  'catch-up-capped': loses(['leader-lost'], ['available']),
-
   'statements-split': loses(['whole']),
   'stale-leader-read': deposedLeaderReads,
   'follower-read-without-index': loses(['fresh-reads'], ['replaced', 'whole', 'refusals']),
@@ -152,11 +102,6 @@ const leaders: Rows = {
 
 const leaderFollower: Rows = {
   ...leaders,
-  'keeps-own-log': electsWrongly,
-  'longest-log-wins': electsWrongly,
-  'followers-forget': forgetsLog,
-  'never-fails-over': stopsServing,
-
   // Two leaders number different writes alike, so a follower can confirm one that it does not have.
   'no-fencing': loses(['replaced', 'leader-lost'], [...logs, 'majority']),
   'promise-not-persisted': rarelyBreaksLogs,
@@ -174,18 +119,7 @@ const leaderFollower: Rows = {
 const raft: Rows = {
   ...leaders,
   'votes-twice': keepsOldTerm,
-  'vote-in-memory': keepsOldTerm,
-  'counts-late-votes': keepsOldTerm,
-  'compares-terms-only': electsWrongly,
-  'longer-log-wins': electsWrongly,
-  'fixed-leader': stopsServing,
-  'follows-old-leader': keepsOldTerm,
-  'commits-old-terms': electsWrongly,
-  'keeps-conflicts': keepsOldTerm,
   'truncates-always': electsWrongly,
-  'truncates-in-memory': loses(['durable'], logs),
-  'snapshot-loses-keys': loses(['durable'], ['leader-lost']),
-
   'vote-not-persisted': rarelyBreaksLogs,
   'term-not-persisted': keepsOldTerm,
   'log-not-persisted': forgetsLog,
@@ -216,7 +150,7 @@ const raft: Rows = {
   'commit-not-journaled': forgets,
 };
 
-/** By model, then by mistake. */
+/** By model, then by bug. */
 export const expectedLosses: Readonly<Record<string, Rows>> = {
   causal,
   crdt,

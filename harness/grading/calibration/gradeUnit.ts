@@ -1,6 +1,7 @@
 /** Grades a unit's own programs as a class, and compares what each loses with what the unit expects. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { SubmissionGrade } from '../../contract/grading.ts';
 import { whyNoSandbox } from '../../runtime/netns/machine.ts';
 import { unitPrograms, writeUnitProgram, type UnitProgram } from '../catalogue/unitPrograms.ts';
@@ -8,6 +9,7 @@ import { grade, type GradeOptions } from '../grade.ts';
 import type { JobOptions } from '../jobs.ts';
 import { loadRubric, locateRubric } from '../rubrics/select.ts';
 import { lostItems } from './gradeStyles.ts';
+import { measuredMarkOf, type MeasuredMark } from './measuredMark.ts';
 import { compareLosses } from './misattributions.ts';
 import { misrankingOf, type Misranking } from './ranking.ts';
 
@@ -26,6 +28,8 @@ export interface UnitProgramGrade {
   readonly unexpected: readonly string[];
   readonly skips?: UnitProgram['skips'];
   readonly misranked?: Misranking;
+  /** Only if the mistake's row has another mark, or other losses, than it got now. */
+  readonly changed?: { readonly from: MeasuredMark; readonly to: MeasuredMark };
 }
 
 /** Undefined unless `rubric` names a unit with a solution. Throws UsageError. */
@@ -46,21 +50,36 @@ export async function gradeUnit(
   const submissions = await gradePrograms(folder, programs, out, options);
   const starter = submissions.find(({ name }) => name === 'starter');
   return programs.flatMap((program) => {
-    const { name, losses, skips } = program;
-    const graded = submissions.find((each) => each.name === name);
-    if (graded === undefined) return [];
-    const { score, items } = graded;
-    const misranked = misrankingOf(program, graded, starter);
-    return {
-      name,
-      score,
-      lost: lostItems(graded).map(({ id }) => id),
-      withheld: withheldIds(graded),
-      unexpected: losses === undefined ? [] : compareLosses(name, losses, items).map(({ item }) => item),
-      ...(skips && { skips }),
-      ...(misranked && { misranked }),
-    };
+    const graded = submissions.find(({ name }) => name === program.name);
+    return graded === undefined ? [] : unitProgramGrade(program, graded, starter);
   });
+}
+
+/**
+ * Which further items a mistake loses depends on the rubric's points and seeds, which a teacher may have changed. So a row with a mark is
+ * held only to its `must`, and any other difference is reported as a change.
+ */
+export function unitProgramGrade(
+  program: UnitProgram,
+  graded: SubmissionGrade,
+  starter: SubmissionGrade | undefined,
+): UnitProgramGrade {
+  const { name, losses, measured, skips } = program;
+  const departures = losses === undefined ? [] : compareLosses(name, losses, graded.items);
+  const unexpected = departures.filter(({ kind }) => kind === 'kept' || measured === undefined);
+  const misranked = misrankingOf(program, graded, starter);
+  const now = measuredMarkOf(graded);
+  const hasChanged = measured !== undefined && !graded.needsPerson && !isDeepStrictEqual(measured, now);
+  return {
+    name,
+    score: graded.score,
+    lost: lostItems(graded).map(({ id }) => id),
+    withheld: withheldIds(graded),
+    unexpected: unexpected.map(({ item }) => item),
+    ...(skips && { skips }),
+    ...(misranked && { misranked }),
+    ...(hasChanged && { changed: { from: measured, to: now } }),
+  };
 }
 
 /** Units from before `skips` were written without the ranking, so only one that uses the field can fail. */

@@ -10,6 +10,7 @@ import { joined, message } from '../../contract/messages/index.ts';
 import { schemaMessages } from '../../contract/schemas/validate.ts';
 import { textOf } from '../../text/encoding.ts';
 import type { Losses } from '../calibration/expectedLosses.ts';
+import type { MeasuredMark } from '../calibration/measuredMark.ts';
 import { writeFiles } from '../rubrics/teacherFiles.ts';
 import { unitFiles } from '../units/index.ts';
 import { replace, type Sources } from './edits.ts';
@@ -18,7 +19,7 @@ import { replace, type Sources } from './edits.ts';
 type Skipped = 'subject' | 'nodes';
 
 /** As in harness/contract/schemas/mistakes.schema.json. */
-interface MistakeRow extends Partial<Losses> {
+interface MistakeRow extends Partial<Losses>, Partial<MeasuredMark> {
   readonly name: string;
   readonly description: Text;
   readonly skips?: Skipped;
@@ -35,6 +36,8 @@ export interface UnitProgram {
   readonly edits?: MistakeRow['edits'];
   /** Absent for the starter. */
   readonly losses?: Losses;
+  /** Only if the mistake's row has a mark. */
+  readonly measured?: MeasuredMark;
   /** Absent for the solution, and for a single mistake. */
   readonly skips?: Skipped | undefined;
 }
@@ -47,14 +50,16 @@ export function unitPrograms(unit: string, items: readonly string[]): readonly U
     { name: 'starter', sources: {}, skips: 'subject' },
   ];
   const file = join(unit, 'mistakes.yaml');
-  for (const { name, description, must = [], may = [], skips, edits } of rowsIn(file)) {
+  for (const { name, description, must = [], may = [], mark, loses = {}, skips, edits } of rowsIn(file)) {
     const where = `${file}: ${name}`;
     const id = [...must, ...may].find((each) => !items.includes(each));
     if (id !== undefined) throw new UsageError(message('unit.no-item', { where, id }));
     if (programs.some((other) => other.name === name))
       throw new UsageError(message('unit.name-taken', { where }));
     const sources = edited(solution, edits, where);
-    programs.push({ name, description, sources, edits, losses: { must, may }, skips });
+    // A mark may be older than the rubric, so `loses` may name items that are gone.
+    const measured = mark === undefined ? {} : { measured: { mark, loses } };
+    programs.push({ name, description, sources, edits, losses: { must, may }, skips, ...measured });
   }
   return programs;
 }

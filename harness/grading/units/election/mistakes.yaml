@@ -3,7 +3,8 @@
     en: needs every node to store a write
     es: necesita que todos los nodos guarden una escritura
   must: [available, takes-over, steps-down]
-  may: [catches-up]
+  mark: 40
+  loses: { available: 8, takes-over: 32, steps-down: 20 }
   edits:
     - replace: '[-MAJORITY]'
       with: '[0]'

@@ -13,7 +13,8 @@
     en: passes every request on to the first node
     es: reenvía cada solicitud al primer nodo
   must: [sum, catches-up]
-  may: [once]
+  mark: 32
+  loses: { sum: 40, catches-up: 28 }
   skips: subject
   edits:
     - replace: web.every(2, sync_with, peer)

@@ -48,7 +48,8 @@
     en: confirms a write to its peer, and stores it a second later
     es: confirma una escritura a otro nodo y la guarda un segundo después
   must: [majority]
-  may: [reads, repair, levels]
+  mark: 40
+  loses: { majority: 24, reads: 28, levels: 8 }
   edits:
     - replace: store(request.body)
       with: threading.Timer(1, store, [request.body]).start()
@@ -82,7 +83,8 @@
     en: returns the first copy, instead of the newest
     es: devuelve la primera copia en vez de la más reciente
   must: [reads]
-  may: [repair, levels, handoff]
+  mark: 56
+  loses: { reads: 28, repair: 8, handoff: 8 }
   edits:
     - replace: 'max(found, key=lambda copy: copy["timestamp"])'
       with: found[0]
@@ -92,7 +94,8 @@
     en: returns the largest value, instead of the newest
     es: devuelve el valor mayor en vez del más reciente
   must: [reads]
-  may: [repair, handoff]
+  mark: 56
+  loses: { reads: 28, repair: 8, handoff: 8 }
   edits:
     - replace: 'max(found, key=lambda copy: copy["timestamp"])'
       with: 'max(found, key=lambda copy: copy["value"])'
@@ -140,7 +143,8 @@
     en: uses its own count of writes as the timestamp
     es: usa su propia cuenta de escrituras como marca de tiempo
   must: [reads]
-  may: [available, repair, levels, handoff]
+  mark: 56
+  loses: { reads: 28, repair: 8, handoff: 8 }
   edits:
     - replace: records = {}
       with: |-
@@ -163,7 +167,8 @@
     en: does not count a 404 as a response
     es: no cuenta un 404 como respuesta
   must: [available]
-  may: [repair, levels, handoff]
+  mark: 76
+  loses: { available: 16, repair: 8 }
   edits:
     - replace: status in (200, 404)
       with: status == 200
@@ -277,7 +282,8 @@
     en: does not count itself among the N of level ALL
     es: no se cuenta entre los N del nivel ALL
   must: [levels]
-  may: [majority, reads]
+  mark: 72
+  loses: { reads: 20, levels: 8 }
   edits:
     - replace: '"ALL": len(peers) + 1'
       with: '"ALL": len(peers)'
@@ -287,7 +293,8 @@
     en: takes a write without a level for one at level ONE
     es: trata una escritura sin nivel como una de nivel ONE
   must: [levels]
-  may: [majority, reads]
+  mark: 72
+  loses: { reads: 20, levels: 8 }
   edits:
     - replace: request.body.get("level")
       with: request.body.get("level", "ONE")
@@ -307,7 +314,8 @@
     en: has 2 in place of W
     es: usa 2 en lugar de W
   must: [levels]
-  may: [majority, reads]
+  mark: 72
+  loses: { reads: 20, levels: 8 }
   edits:
     - replace: args.write_quorum
       with: '2'
@@ -317,7 +325,8 @@
     en: has 2 in place of R
     es: usa 2 en lugar de R
   must: [levels]
-  may: [reads]
+  mark: 72
+  loses: { reads: 20, levels: 8 }
   edits:
     - replace: args.read_quorum
       with: '2'
@@ -364,7 +373,8 @@
     en: gives a hint the time of its delivery, so that it replaces a newer value
     es: da a una escritura pendiente la hora de su entrega, así que reemplaza a un valor más reciente
   must: [handoff]
-  may: [reads, majority]
+  mark: 72
+  loses: { reads: 20, handoff: 8 }
   edits:
     - replace: deliver(peer, load(key))
       with: 'deliver(peer, {**load(key), "timestamp": [time.time_ns(), args.id]})'

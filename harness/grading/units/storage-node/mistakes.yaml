@@ -22,7 +22,8 @@
     en: needs a confirmation from every follower
     es: necesita la confirmación de todos los seguidores
   must: [available]
-  may: [catches-up]
+  mark: 56
+  loses: { available: 16, catches-up: 28 }
   edits:
     - replace: (len(SEGUIDORES) + 1) // 2
       with: len(SEGUIDORES)

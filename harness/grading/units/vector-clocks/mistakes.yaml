@@ -35,7 +35,8 @@
     en: rejects a write unless another node responds
     es: rechaza una escritura si no responde ningún otro nodo
   must: [alone]
-  may: [keeps, conflicts, clocks]
+  mark: 28
+  loses: { alone: 12, keeps: 24, conflicts: 20, clocks: 16 }
   edits:
     - replace: key = request.body["key"]
       with: |-
@@ -48,7 +49,8 @@
     en: holds its lock while it waits long for a silent node
     es: retiene su cerrojo mientras espera mucho a un nodo que calla
   must: [alone]
-  may: [agrees, keeps, conflicts]
+  mark: 24
+  loses: { alone: 12, agrees: 20, keeps: 24, conflicts: 20 }
   edits:
     - replace: |-
         snapshot = dict(versions)
@@ -69,7 +71,8 @@
     en: sends each write once, and never again
     es: envía cada escritura una sola vez y nunca la reenvía
   must: [agrees]
-  may: [conflicts, keeps]
+  mark: 36
+  loses: { agrees: 20, keeps: 24, conflicts: 20 }
   edits:
     - replace: web.every(2, sync_with, peer)
       with: pass
@@ -107,7 +110,8 @@
     en: stops synchronizing with a node after five failures
     es: deja de sincronizar con un nodo tras cinco fallos
   must: [agrees]
-  may: [keeps, conflicts]
+  mark: 36
+  loses: { agrees: 20, keeps: 24, conflicts: 20 }
   edits:
     - replace: lock = threading.Lock()
       with: |-
@@ -124,7 +128,8 @@
     en: ends each round at the first node that does not respond
     es: termina cada ronda en el primer nodo que no responde
   must: [agrees]
-  may: [keeps, conflicts]
+  mark: 60
+  loses: { agrees: 20, conflicts: 20 }
   edits:
     - replace: web.send(peer, "/sync", snapshot)
       with: return web.send(peer, "/sync", snapshot)[0]
@@ -138,7 +143,8 @@
     en: gives a write only its client's clock
     es: da a una escritura solo el reloj de su cliente
   must: [keeps]
-  may: [agrees, conflicts]
+  mark: 76
+  loses: { keeps: 24 }
   edits:
     - replace: merged(stored, request.body.get("vector_clock", {}))
       with: dict(request.body.get("vector_clock", {}))
@@ -175,7 +181,8 @@
     en: takes every version that arrives, without comparing clocks
     es: acepta toda versión que llega, sin comparar los relojes
   must: [keeps]
-  may: [agrees, conflicts]
+  mark: 36
+  loses: { agrees: 20, keeps: 24, conflicts: 20 }
   edits:
     - replace: winner(versions.get(key, received), received)
       with: received
@@ -207,7 +214,8 @@
     en: breaks a tie by the id of the node that receives the version, and merges the clocks
     es: desempata según el id del nodo que recibe la versión, y fusiona los relojes
   must: [conflicts]
-  may: [keeps]
+  mark: 76
+  loses: { keeps: 4, conflicts: 20 }
   edits:
     - replace: return max(own, received, key=rank)
       with: |-
@@ -219,7 +227,8 @@
     en: gives the larger value both clocks, which can bring back an overwritten one
     es: da ambos relojes al valor mayor, lo que puede resucitar uno sobrescrito
   must: [conflicts]
-  may: [keeps]
+  mark: 76
+  loses: { keeps: 4, conflicts: 20 }
   edits:
     - replace: |-
         if includes(own, received):
@@ -239,7 +248,8 @@
     en: breaks a tie by the writer's id alone, so the result depends on the order of arrival
     es: desempata solo por el id del autor, así que el resultado depende del orden de llegada
   must: [conflicts]
-  may: [keeps]
+  mark: 76
+  loses: { keeps: 4, conflicts: 20 }
   edits:
     - replace: sum(version["vector_clock"].values()), version["writer"]
       with: version["writer"]
@@ -260,7 +270,8 @@
     en: returns only its own count as a write's clock
     es: devuelve solo su propia cuenta como reloj de una escritura
   must: [clocks]
-  may: [keeps]
+  mark: 76
+  loses: { keeps: 8, clocks: 16 }
   edits:
     - replace: '"success", "vector_clock": clock'
       with: '"success", "vector_clock": {args.id: clock[str(args.id)]}'

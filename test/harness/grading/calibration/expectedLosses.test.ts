@@ -1,4 +1,4 @@
-/** CI grades a sample of the reference models' bugs, and the long run all of them. test/long/styles.ts grades the catalogue's. */
+/** CI grades a sample of the reference models' bugs, and the long run all of them. */
 import assert from 'node:assert/strict';
 import { expectedLosses } from '../../../../harness/grading/calibration/expectedLosses.ts';
 import { misattributionsOf } from '../../../../harness/grading/calibration/misattributions.ts';
@@ -25,15 +25,15 @@ const needsProcesses = 'leader-follower ack-received-not-persisted';
 describe('the expected losses', () => {
   it('report a contradicted item that is kept, and an unrelated one that is lost or blocked', () => {
     const grades = [
-      itemGrade('fresh-reads', 1, { max: 1, status: 'passed' }),
+      itemGrade('versions', 1, { max: 1, status: 'passed' }),
       itemGrade('majority', 0, { status: 'blocked' }),
-      itemGrade('versions', 0),
+      itemGrade('fresh-reads', 0),
       itemGrade('durable', 0, { status: 'withheld' }),
     ];
-    const found = misattributionsOf('quorum', 'reads-locally', grades);
+    const found = misattributionsOf('quorum', 'hint-overwrites-newer', grades);
     assert.deepEqual(
       found.map(({ kind, item }) => `${kind} ${item}`),
-      ['kept fresh-reads', 'lost majority'],
+      ['kept versions', 'lost majority'],
     );
   });
 
@@ -41,9 +41,9 @@ describe('the expected losses', () => {
     const model = models.find(({ name }) => name === family.model)!;
     const bugs = plantableBugs(model);
 
-    it(`${model.name}: have a row for each planted mistake, which names items of the rubric`, () => {
+    it(`${model.name}: have a row for each planted bug, which names items of the rubric`, () => {
       const rows = expectedLosses[model.name]!;
-      const planted = [...family.mistakes, ...bugs].map(({ name }) => name);
+      const planted = bugs.map(({ name }) => name);
       assert.deepEqual(new Set(Object.keys(rows)), new Set(planted));
       const ids = rubrics[model.name]!.items.map(({ id }) => id);
       for (const { must, may } of Object.values(rows))

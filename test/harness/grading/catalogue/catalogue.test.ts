@@ -49,15 +49,13 @@ describe('the catalogue', () => {
     });
 
     it(`can make each mistake in each style where it does harm: ${family.model}`, () => {
-      for (const style of [undefined, ...family.styles])
+      for (const style of [undefined, ...family.styles]) {
+        const correct = variantSources({ family, style });
         for (const mistake of harmfulIn(family, style)) {
           const variant = { family, style, mistake };
-          assert.notDeepEqual(
-            variantSources(variant),
-            variantSources({ family, style }),
-            variantName(variant),
-          );
+          assert.notDeepEqual(variantSources(variant), correct, variantName(variant));
         }
+      }
     });
   }
 

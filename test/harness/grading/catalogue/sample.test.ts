@@ -1,21 +1,14 @@
-/**
- * The catalogue's rule in virtual time: a few mistakes against the tests that find them, and in the long run gradings of a
- * seeded sample. ORDEAL_STYLE_SEED draws another.
- */
+/** A few mistakes against the tests that find them, in other styles. test/long/styles.ts checks the catalogue's whole rule. */
 import assert from 'node:assert/strict';
-import { createPrng } from '../../../../harness/base/prng.ts';
 import { whyNotGradable } from '../../../../harness/grading/calibration/gradeStyles.ts';
 import { families } from '../../../../harness/grading/catalogue/index.ts';
-import { variantName, writeVariant, type Variant } from '../../../../harness/grading/catalogue/variant.ts';
+import { writeVariant, type Variant } from '../../../../harness/grading/catalogue/variant.ts';
 import { choose } from '../../../../harness/text/choice.ts';
 import { itLong, itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { failureIn } from '../simulation/failureIn.ts';
-import { deductions, harmfulIn, isCaught, losesPoints, rubricOf } from './rule.ts';
-
-const seed = process.env['ORDEAL_STYLE_SEED'] ?? '1';
-const pairsPerModel = 1;
+import { deductions, losesPoints, rubricOf } from './rule.ts';
 
 /** `kind` is that of the failure in the mistake's own test. No pace is measured, so the style must have an ordinary one. */
 const pinned: readonly (readonly [
@@ -86,24 +79,4 @@ describe('a sample of styles against mistakes', () => {
     assert.deepEqual(await deductions({ family, style, hasState: false }, rubric), []);
     assert.equal(await losesPoints({ family, style, mistake, hasState: false }, rubric), true);
   });
-
-  for (const family of families) {
-    const prng = createPrng(`styles/${seed}/${family.model}`);
-    for (const style of prng.shuffle(family.styles).slice(0, pairsPerModel)) {
-      const correct = { family, style, hasState: prng.chance(0.5) };
-      const mistake = prng.pick(harmfulIn(family, style).filter(({ test }) => test !== undefined));
-      const mistaken = { ...correct, mistake };
-      const test = mistake.test!;
-
-      itLong(`${family.model}: ${style.name} passes ${test}`, async function () {
-        needsMachineFor(this, correct);
-        assert.deepEqual(await deductions(correct, rubricOf(family, 'sim', [test])), []);
-      });
-
-      itLong(`${family.model}: ${variantName(mistaken)} is caught`, async function () {
-        needsMachineFor(this, mistaken);
-        assert.equal(await isCaught(mistaken, 'sim'), true);
-      });
-    }
-  }
 });

@@ -129,6 +129,7 @@ describe("a unit's hand-out", () => {
     const row = { name: 'a', description: 'b', must: ['sum'], edits: [{ replace: 'max(', with: 'min(' }] };
     const cases = [
       [{ ...row, may: ['total'] }, /no item 'total'/],
+      [{ ...row, mark: 60 }, /loses/],
       [{ ...row, name: 'solution' }, /another program/],
       [{ ...row, name: '../a' }, /0\.name/],
       [{ ...row, edits: [{ replace: 'lock', with: '' }] }, /exactly once/],

@@ -1,4 +1,4 @@
-/** Edits that leave a unit's solution correct, but about as slow as its statement allows: each update has its own round trip. */
+/** Edits that leave a unit's solution correct. */
 import { replace, type Edit } from '../../../../harness/grading/catalogue/edits.ts';
 import { unitSources, type UnitProgram } from '../../../../harness/grading/catalogue/unitPrograms.ts';
 import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
@@ -13,7 +13,8 @@ const singleThreaded = [
 
 const every = (seconds: number): Edit => replace('web.every(2,', `web.every(${seconds},`);
 
-const styles: Readonly<Record<string, readonly Edit[]>> = {
+/** About as slow as the statement allows: each update has its own round trip. */
+const slowStyles: Readonly<Record<string, readonly Edit[]>> = {
   'g-counter': [
     ...singleThreaded,
     every(5),
@@ -56,8 +57,49 @@ const styles: Readonly<Record<string, readonly Edit[]>> = {
   ],
 };
 
-export function slowSolution(unit: string): UnitProgram {
+/** Followers show a write only after the next heartbeat. */
+const showsLate = replace(
+  '@web.route("GET", "/heartbeat")\ndef heartbeat(request):\n',
+  `shown = []
+
+
+@web.route("GET", "/leer")
+def leer(request):
+    values = [entry[request.key] for entry in (log if ES_LIDER else shown) if request.key in entry]
+    return (200, {"valor": values[-1]}) if values else (404, {})
+
+
+@web.route("GET", "/heartbeat")
+def heartbeat(request):
+    shown[:] = log
+`,
+);
+
+/** A write first asks R nodes for a timestamp. */
+const asksFirst = replace(
+  '    timestamp = [time.time_ns(), args.id]\n',
+  `    key = request.body["key"]
+    asked = 0 if request.body.get("level") == "ONE" else args.read_quorum - 1
+    copies = dict(islice(ask_peers(lambda peer: copy_at(peer, key)), asked))
+    if len(copies) < asked:
+        return 503, {"error": "no quorum"}
+    counts = [copy["timestamp"][0] for copy in [load(key), *copies.values()] if copy]
+    timestamp = [max(counts, default=0) + 1, args.id, time.time_ns()]
+`,
+);
+
+function styled(unit: string, name: string, edits: readonly Edit[]): UnitProgram {
   const folder = builtInUnitFolder(unit);
   const solution = { ...unitSources(folder, 'starter'), ...unitSources(folder, 'solution') };
-  return { name: 'slow', sources: styles[unit]!.reduce((sources, edit) => edit(sources), solution) };
+  return { name, sources: edits.reduce((sources, edit) => edit(sources), solution) };
+}
+
+export function slowSolution(unit: string): UnitProgram {
+  return styled(unit, 'slow', slowStyles[unit]!);
+}
+
+/** Other designs that the statement allows. */
+export function otherSolutions(unit: string): readonly UnitProgram[] {
+  if (unit === 'storage-node') return [styled(unit, 'shows-late', [showsLate])];
+  return unit === 'read-write-quorums' ? [styled(unit, 'asks-first', [asksFirst])] : [];
 }

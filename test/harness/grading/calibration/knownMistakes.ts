@@ -1,0 +1,26 @@
+/** The mistakes of the units and of the catalogue, and the starters, each with what it should lose. */
+import type { Rubric } from '../../../../harness/contract/grading.ts';
+import type { Losses } from '../../../../harness/grading/calibration/expectedLosses.ts';
+import type { MeasuredMark } from '../../../../harness/grading/calibration/measuredMark.ts';
+import type { Family, Mistake } from '../../../../harness/grading/catalogue/family.ts';
+import { unitPrograms, type UnitProgram } from '../../../../harness/grading/catalogue/unitPrograms.ts';
+import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
+import { catalogueMarks } from '../catalogue/marks.ts';
+
+export type Expectation = Pick<UnitProgram, 'name' | 'losses' | 'measured'>;
+
+const starterMarks: Readonly<Record<string, MeasuredMark>> = {};
+
+/** The solution, the starter and the mistakes of a built-in unit. */
+export function programsOf(unit: string, { items }: Rubric): readonly UnitProgram[] {
+  const ids = items.map(({ id }) => id);
+  return unitPrograms(builtInUnitFolder(unit), ids).map((program) =>
+    program.name === 'starter' ? { ...program, measured: starterMarks[unit] } : program,
+  );
+}
+
+export function expectationOf({ model }: Family, { name }: Mistake): Expectation {
+  const { must, may = [], mark, loses = {} } = catalogueMarks[model]![name]!;
+  const losses: Losses = { must, may };
+  return mark === undefined ? { name, losses } : { name, losses, measured: { mark, loses } };
+}
