@@ -86,7 +86,8 @@ function wrongOutcome({ expected, request, seconds }: WrongOutcome): string {
   return `${node} acknowledged ${requestOf(request)}, which it should have rejected${reason}`;
 }
 
-function notRepaired({ request, update, isErased, peer = 'A node' }: WrongOutcome): string {
+function notRepaired(outcome: WrongOutcome): string {
+  const { request, update, failsWhenRepeated, isErased, peer = 'A node' } = outcome;
   const awaited = awaitedBy(request);
   const instead = awaited === undefined ? '' : ` instead of ${valueInWords(awaited)}`;
   const result = `${returned(request)}${instead}${reasonOf(request, ', although', 'en')}`;
@@ -94,7 +95,8 @@ function notRepaired({ request, update, isErased, peer = 'A node' }: WrongOutcom
     return `${peer} missed the write, and still lacked it. To show this, the test erased the data of ${nodeOf(request)} and left it only that peer, and ${result}`;
   if (update === undefined) return result;
   const delay = duration((request.operation.startNs - update.operation.endNs) / 1e6);
-  return `${result}. The read was sent ${delay} after ${nodeOf(update)} had acknowledged ${requestOf(update)}`;
+  const repeated = failsWhenRepeated ? ', and failed when it was repeated' : '';
+  return `${result}. The read was sent ${delay} after ${nodeOf(update)} had acknowledged ${requestOf(update)}${repeated}`;
 }
 
 function witness(described: Described): string {

@@ -111,7 +111,8 @@ function wrongOutcome({ expected, request, seconds }: WrongOutcome): string {
   return `${node} confirmó ${requestOf(request)}, que debía rechazar${reason}`;
 }
 
-function notRepaired({ request, update, isErased, peer = 'Un nodo' }: WrongOutcome): string {
+function notRepaired(outcome: WrongOutcome): string {
+  const { request, update, failsWhenRepeated, isErased, peer = 'Un nodo' } = outcome;
   const awaited = awaitedBy(request);
   const instead = awaited === undefined ? '' : ` en vez de ${valueInWords(awaited)}`;
   const result = `${returned(request)}${instead}${reasonOf(request, ', aunque', 'es')}`;
@@ -119,7 +120,8 @@ function notRepaired({ request, update, isErased, peer = 'Un nodo' }: WrongOutco
     return `${peer} no recibió la escritura, y seguía sin ella. Para mostrarlo, la prueba borró los datos de ${nodeOf(request)} y lo dejó conectado solo a ese nodo, y ${result}`;
   if (update === undefined) return result;
   const delay = duration((request.operation.startNs - update.operation.endNs) / 1e6);
-  return `${result}. La lectura se envió ${delay} después de que ${nodeOf(update)} confirmara ${requestOf(update)}`;
+  const repeated = failsWhenRepeated ? ', y falló al repetirse' : '';
+  return `${result}. La lectura se envió ${delay} después de que ${nodeOf(update)} confirmara ${requestOf(update)}${repeated}`;
 }
 
 function witness(described: Described): string {

@@ -66,12 +66,19 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
       request: observationOf(request),
       ...(seconds && { seconds }),
       ...(expected === 'repair' && update && { update: observationOf(update) }),
+      ...(expected === 'repair' && failsWhenRepeated(request, proof) && { failsWhenRepeated: true }),
       ...(isErased && { isErased, peer: outdatedPeerOf(observationOf(request), bands) }),
     };
   }
   const culprit = culpritOf(proof);
   const isWrongRead = culprit && isRead(culprit) && culprit.operation.invocation.key === anomaly.key;
   return (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? genericWitness(proof);
+}
+
+function failsWhenRepeated(read: TimedOperation, { ofKey }: Proof): boolean {
+  const { node } = observationOf(read);
+  const next = ofKey.find((each) => isBefore(read, each) && observationOf(each).node === node);
+  return next !== undefined && isRead(next) && next.outcome !== 'ok';
 }
 
 /** A generic witness: the proof's operations, culprit first. */

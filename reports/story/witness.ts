@@ -85,6 +85,8 @@ export interface WrongOutcome {
   readonly seconds?: { readonly took: number; readonly limit: number };
   /** For a repair: the last update of the key that was acknowledged before the read. */
   readonly update?: Observation;
+  /** For a repair: the read failed when it was repeated, so this last result may be from long before the deadline. */
+  readonly failsWhenRepeated?: true;
   /** For a repair: the node was read after it had lost its data, to show what its peer has. */
   readonly isErased?: true;
   /** That peer, if the faults identify it. */

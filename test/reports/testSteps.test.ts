@@ -64,6 +64,14 @@ describe('the explanation of an unmet expectation', () => {
     );
   });
 
+  it('says that a read from before the deadline failed when it was repeated', () => {
+    const scenario = { kind: 'not-repaired', proof: [1] };
+    const repeated = (end: string): string => `${missed.trimEnd()}  |- x: read ${end}`;
+    assert.match(explain(repeated('-x'), scenario).what, /write 1, and failed when it was repeated\./);
+    assert.match(explain(repeated('-x'), { ...scenario, language: es }).what, /, y falló al repetirse\./);
+    assert.match(explain(repeated('-> 1 -|'), scenario).what, /had acknowledged write 1\./);
+  });
+
   it('does not claim that enough nodes were reachable for a refusal that never came', () => {
     const expected = { op: 0, outcome: 'answer', since: message('must-respond').text } as const;
     assert.equal(
