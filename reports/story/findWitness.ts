@@ -78,7 +78,7 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
 function failsWhenRepeated(read: TimedOperation, { ofKey }: Proof): boolean {
   const { node } = observationOf(read);
   const next = ofKey.find((each) => isBefore(read, each) && observationOf(each).node === node);
-  return next !== undefined && isRead(next) && next.outcome !== 'ok';
+  return next?.operation.invocation.f === read.operation.invocation.f && next.outcome !== 'ok';
 }
 
 /** A generic witness: the proof's operations, culprit first. */

@@ -37,7 +37,8 @@
     en: replaces its counts with those that arrive
     es: reemplaza sus cuentas por las recibidas
   must: [sum]
-  may: [catches-up]
+  mark: 32
+  loses: { sum: 40, catches-up: 28 }
   edits:
     - replace: max(counts[node], count)
       with: count
@@ -81,7 +82,8 @@
     en: rejects an increment unless another node responds
     es: rechaza un incremento si no responde ningún otro nodo
   must: [sum]
-  may: [once]
+  mark: 36
+  loses: { sum: 40, once: 24 }
   edits:
     - replace: 'def increment(request):'
       with: |-
@@ -106,7 +108,8 @@
     en: adds the counts that arrive to its own
     es: suma las cuentas recibidas a las suyas
   must: [once]
-  may: [sum]
+  mark: 36
+  loses: { sum: 40, once: 24 }
   edits:
     - replace: max(counts[node], count)
       with: counts[node] + count
@@ -159,7 +162,8 @@
     en: stops synchronizing with a node after five failures
     es: deja de sincronizar con un nodo tras cinco fallos
   must: [catches-up]
-  may: [sum]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: lock = threading.Lock()
       with: |-

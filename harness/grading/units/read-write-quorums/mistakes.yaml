@@ -59,7 +59,8 @@
     en: does not respond to a write until it has a quorum
     es: no responde a una escritura hasta que tiene quórum
   must: [majority]
-  may: [levels]
+  mark: 68
+  loses: { majority: 24, levels: 8 }
   edits:
     - replace: |-
         if len(confirmed) < others:
@@ -178,7 +179,8 @@
     en: needs a response from every node
     es: necesita la respuesta de todos los nodos
   must: [available]
-  may: [repair, levels, handoff]
+  mark: 60
+  loses: { available: 16, repair: 8, levels: 8, handoff: 8 }
   edits:
     - replace: .get(level, quorum)
       with: .get(level, len(peers) + 1)
@@ -188,7 +190,8 @@
     en: waits 10 s for every node, even if it has its quorum
     es: espera 10 s a cada nodo, aunque ya tenga quórum
   must: [available]
-  may: [majority, levels]
+  mark: 84
+  loses: { available: 16 }
   edits:
     - replace: status, _ = web.send(peer, "/write_request", record)
       with: status, _ = web.send(peer, "/write_request", record, timeout=10)
@@ -304,7 +307,8 @@
     en: takes a read without a level for one at level ONE
     es: trata una lectura sin nivel como una de nivel ONE
   must: [levels]
-  may: [repair, reads]
+  mark: 64
+  loses: { reads: 20, repair: 8, levels: 8 }
   edits:
     - replace: request.query.get("level")
       with: request.query.get("level", "ONE")
@@ -336,7 +340,8 @@
     en: sends a write only to as many nodes as it needs
     es: envía una escritura solo a tantos nodos como necesita
   must: [levels, handoff]
-  may: [repair]
+  mark: 84
+  loses: { levels: 8, handoff: 8 }
   edits:
     - replace: 'ask_peers(lambda peer: deliver(peer, record))'
       with: (peer for peer in peers if deliver(peer, record))

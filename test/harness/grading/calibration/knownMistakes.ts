@@ -9,7 +9,12 @@ import { catalogueMarks } from '../catalogue/marks.ts';
 
 export type Expectation = Pick<UnitProgram, 'name' | 'losses' | 'measured'>;
 
-const starterMarks: Readonly<Record<string, MeasuredMark>> = {};
+const starterMarks: Readonly<Record<string, MeasuredMark>> = {
+  'read-write-quorums': {
+    mark: 8,
+    loses: { majority: 24, reads: 28, available: 16, repair: 8, levels: 8, handoff: 8 },
+  },
+};
 
 /** The solution, the starter and the mistakes of a built-in unit. */
 export function programsOf(unit: string, { items }: Rubric): readonly UnitProgram[] {
