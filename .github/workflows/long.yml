@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
@@ -27,8 +27,7 @@ jobs:
           sudo ln -s "$RUNNER_TEMP/mongodb/bin/mongod" /usr/local/bin/mongod
       - run: sudo apt-get install -y --no-install-recommends patroni python3-etcd
       - run: npm ci
-      # The weekly run takes a rotating sample of the styles. A run on request takes them all.
-      - run: npm run -s test:long -- --shard "$SHARD" ${TURN:+--turn "$TURN"}
+      # The release set, and then a sample of the further units.
+      - run: npm run -s test:long -- --shard "$SHARD" --budget 3h
         env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
-          TURN: ${{ github.event_name == 'schedule' && github.run_number || '' }}

@@ -4,7 +4,7 @@ import type { Unit } from './unit.ts';
 
 export const harnessBenchmark: Unit = {
   name: 'throughput of the harness beside autocannon',
-  seconds: 60,
+  seconds: 40,
   run: async () => {
     const { code, stdout } = await npmRun('bench:harness', ['--json'], 300);
     const { ratio, writesPerFsync } = JSON.parse(stdout) as { ratio: number; writesPerFsync: number };

@@ -8,7 +8,7 @@ import { etcdFindings } from './databases/etcd.ts';
 import { mariadbFindings } from './databases/mariadb.ts';
 import { postgresqlFindings } from './databases/postgresql.ts';
 import { redisFindings } from './databases/redis.ts';
-import { realRun, seededRuns } from './runs.ts';
+import { inTenSeeds, realRun, seededRuns } from './runs.ts';
 import { mochaUnit } from './tests.ts';
 import type { Unit } from './unit.ts';
 
@@ -20,30 +20,25 @@ export interface Finding {
   readonly verdict: 'holds' | 'violated';
 }
 
-const seeds = 10;
 const timeLimitSeconds = 10;
 const exitCodes = { holds: 0, violated: 1 } as const;
 
-function unitOf(system: string, { name, args, verdict }: Finding): Unit {
-  return {
-    name: `${system}: ${name}`,
-    seconds: 130,
-    lacking: () => missingFor(system),
-    run: async () => {
-      const runs = await seededRuns(seeds, (seed) =>
-        realRun(['--system', system, ...args, '--seed', String(seed)], timeLimitSeconds),
-      );
-      const matching = runs.filter(({ code }) => code === exitCodes[verdict]);
-      const other = runs.find((run) => !matching.includes(run));
-      const longest = Math.max(...runs.map(({ overSeconds }) => overSeconds)).toFixed(1);
-      return {
-        passed: matching.length === seeds,
-        figure:
-          `${verdict} in ${matching.length} of ${runs.length} seeds, ${longest} s over the time limit at most` +
-          (other === undefined ? '' : `; not so: ${other.repro}`),
-      };
-    },
-  };
+function unitsOf(system: string, { name, args, verdict }: Finding): readonly Unit[] {
+  const unit = { name: `${system}: ${name}`, seconds: 22, lacking: () => missingFor(system) };
+  return inTenSeeds(unit, async (seeds) => {
+    const runs = await seededRuns(seeds, (seed) =>
+      realRun(['--system', system, ...args, '--seed', String(seed)], timeLimitSeconds),
+    );
+    const matching = runs.filter(({ code }) => code === exitCodes[verdict]);
+    const other = runs.find((run) => !matching.includes(run));
+    const longest = Math.max(...runs.map(({ overSeconds }) => overSeconds)).toFixed(1);
+    return {
+      passed: matching.length === seeds.length,
+      figure:
+        `${verdict} in ${matching.length} of ${runs.length} seeds, ${longest} s over the time limit at most` +
+        (other === undefined ? '' : `; not so: ${other.repro}`),
+    };
+  });
 }
 
 function missingFor(name: string): readonly string[] {
@@ -52,18 +47,18 @@ function missingFor(name: string): readonly string[] {
   return lacking.filter((line) => typeof line === 'string');
 }
 
-/** The findings of each database, the most important first. */
-export const databaseUnits: readonly (readonly Unit[])[] = [
-  redisFindings.map((finding) => unitOf('redis', finding)),
-  etcdFindings.map((finding) => unitOf('etcd', finding)),
-  postgresqlFindings.map((finding) => unitOf('postgresql', finding)),
-  mariadbFindings.map((finding) => unitOf('mariadb', finding)),
+export const databaseUnits: readonly Unit[] = [
+  ...redisFindings.flatMap((finding) => unitsOf('redis', finding)),
+  ...etcdFindings.flatMap((finding) => unitsOf('etcd', finding)),
+  ...postgresqlFindings.flatMap((finding) => unitsOf('postgresql', finding)),
+  ...mariadbFindings.flatMap((finding) => unitsOf('mariadb', finding)),
 ];
 
-/** Debian has no MongoDB, so this unit is not in CI's fixed set. */
+/** Debian has no MongoDB, so a release does not wait for it. */
 export const mongodbUnit: Unit = {
   ...mochaUnit('the MongoDB example', 'test/long/databases/mongodb.spec.ts'),
   seconds: 120,
+  isFurther: true,
   lacking: () => {
     const programs = [{ name: 'mongod', install: 'conda install -c conda-forge mongodb' }];
     return [installProblem({ programs }), whyNoNamespaces()].filter((line) => line !== null);

@@ -5,8 +5,8 @@ import { flagArgs } from '../../harness/text/flags.ts';
 import { models } from '../../nodes/index.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
-import { realRun } from './runs.ts';
-import type { Unit } from './unit.ts';
+import { realRun, type RealRun } from './runs.ts';
+import { pooled, type Outcome, type Unit } from './unit.ts';
 
 const shareMin = 0.7;
 const runSeconds = 35;
@@ -23,55 +23,45 @@ function bugsOf(model: NodeModel): readonly Planted[] {
     .map(({ name }) => ({ model: model.name, bug: name }));
 }
 
-/** Runs one at a time, since a busy machine finds less. Returns the commands that ended with another code. */
-async function deviating(runs: readonly (readonly string[])[], expected: number): Promise<readonly string[]> {
-  const prng = createPrng('default runs');
-  const commands: string[] = [];
-  for (const flags of runs) {
-    const { code, repro } = await realRun([...flags, '--seed', String(prng.int(0, 1e6))]);
-    if (code !== expected) commands.push(`exit ${code}: ${repro}`);
-  }
-  return commands;
-}
-
-function share(title: string, bugs: readonly Planted[]): Unit {
+/** It has the machine to itself, since a busy one finds less. */
+function defaultRun(claim: string, flags: readonly string[], judge: (run: RealRun) => Outcome): Unit {
+  const name = `default run: ${claim} ${flags.join(' ')}`;
   return {
-    name: `default run: finds the bugs of ${title}`,
-    seconds: bugs.length * runSeconds,
-    run: async () => {
-      const missed = await deviating(
-        bugs.map((planted) => flagArgs(planted, ['model', 'bug'])),
-        1,
-      );
-      const found = bugs.length - missed.length;
-      return {
-        passed: found >= shareMin * bugs.length,
-        figure: [`${found} of ${bugs.length}`, ...missed].join('; '),
-      };
-    },
+    name,
+    seconds: runSeconds,
+    isFurther: true,
+    run: async () => judge(await realRun([...flags, '--seed', String(createPrng(name).int(0, 1e6))])),
   };
 }
 
+/** One run may miss its bug, so only the pool can fail. */
+function share(title: string, bugs: readonly Planted[]): readonly Unit[] {
+  const units = bugs.map((planted) =>
+    defaultRun('looks for', flagArgs(planted, ['model', 'bug']), ({ code, repro }) => ({
+      passed: true,
+      figure: code === 1 ? 'found' : `missed, with exit ${code}: ${repro}`,
+      count: { hits: code === 1 ? 1 : 0, tries: 1 },
+    })),
+  );
+  return pooled(`default runs find the bugs of ${title}`, shareMin, units);
+}
+
 /** Each distinct set of flags that `--bug` implies, without the bug. */
-function withoutBugs(model: NodeModel): Unit {
+function withoutBugs(model: NodeModel): readonly Unit[] {
   const lines = bugsOf(model).map((planted) => {
     const settings = withBugNeeds(planted, { isCampaign: false });
     return flagArgs(settings, ['model', 'workload', 'nodes', 'faults', 'set']).join(' ');
   });
-  const runs = [...new Set(lines)].map((line) => line.split(' '));
-  return {
-    name: `default run: passes ${model.name} with the options of its bugs`,
-    seconds: runs.length * runSeconds,
-    run: async () => {
-      const accused = await deviating(runs, 0);
-      const passes = `${runs.length - accused.length} of ${runs.length}`;
-      return { passed: accused.length === 0, figure: [passes, ...accused].join('; ') };
-    },
-  };
+  return [...new Set(lines)].map((line) =>
+    defaultRun('passes', line.split(' '), ({ code, repro }) => ({
+      passed: code === 0,
+      figure: `exit ${code}: ${repro}`,
+    })),
+  );
 }
 
 export const defaultRunUnits: readonly Unit[] = [
-  share('raft', models.filter(({ name }) => name === 'raft').flatMap(bugsOf)),
-  share('the other models', models.filter(({ name }) => name !== 'raft').flatMap(bugsOf)),
-  ...models.map(withoutBugs),
+  ...share('raft', models.filter(({ name }) => name === 'raft').flatMap(bugsOf)),
+  ...share('the other models', models.filter(({ name }) => name !== 'raft').flatMap(bugsOf)),
+  ...models.flatMap(withoutBugs),
 ];

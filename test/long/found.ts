@@ -127,7 +127,8 @@ function verdictsFor(level: string, { guarantee, checkers }: RealRun): readonly 
 
 export const foundUnits: readonly Unit[] = flaws.map((flaw) => ({
   name: `found: ${flaw.name}`,
-  seconds: 40,
+  seconds: 20,
+  cores: 1,
   run: async () => {
     const outcome = await searchSeeds(flaw.args, (result) => isFound(flaw, result));
     return { passed: outcome.found.length > 0, figure: describeSearch(outcome) };

@@ -1,15 +1,33 @@
 /**
- * Every `*.fuzz.test.ts` on ten times as many histories as in `npm test`. The count is fixed, not the time, so every machine
- * tries the same histories.
+ * Every `*.fuzz.test.ts` on other histories than in `npm test`: as many for a release, and ten times as many in a further unit. The
+ * count is fixed, not the time, so every machine tries the same histories.
  */
 import { glob } from 'zx';
+import { costOf, readCosts } from '../suite/costs.ts';
 import { mochaUnit } from './tests.ts';
-import type { Unit } from './unit.ts';
+import { further, type Unit } from './unit.ts';
 
-export const fuzzUnits: readonly Unit[] = glob
-  .sync('test/harness/**/*.fuzz.test.ts')
-  .sort()
-  .map((file) => {
-    const name = file.replace(/^test\/harness\/(.*)\.fuzz\.test\.ts$/, 'fuzzing $1');
-    return { ...mochaUnit(name, file, { ORDEAL_FUZZ_SCALE: '10' }), usesOneCore: true };
-  });
+const costs = readCosts();
+const startSeconds = 3;
+/** For one further unit. A costly file spreads its histories over several, each with its own seed. */
+const workSecondsMax = 200;
+const furtherScale = 10;
+
+function fuzzUnit(file: string, scale: number, seed: number): Unit {
+  const subject = file.replace(/^test\/harness\/(.*)\.fuzz\.test\.ts$/, '$1');
+  const env = { ORDEAL_FUZZ_SCALE: String(scale), ORDEAL_FUZZ_SEED: String(seed) };
+  return {
+    ...mochaUnit(`fuzzing ${subject} (seed ${seed}, scale ${scale})`, file, env),
+    seconds: Math.ceil(startSeconds + scale * costOf(file, costs).cpuSeconds),
+    cores: 1,
+  };
+}
+
+function unitsOf(file: string): readonly Unit[] {
+  const parts = Math.ceil((furtherScale * costOf(file, costs).cpuSeconds) / workSecondsMax) || 1;
+  const scale = Math.ceil(furtherScale / parts);
+  const more = Array.from({ length: parts }, (_, part) => further(fuzzUnit(file, scale, 2 + part)));
+  return [fuzzUnit(file, 1, 1), ...more];
+}
+
+export const fuzzUnits: readonly Unit[] = glob.sync('test/harness/**/*.fuzz.test.ts').sort().flatMap(unitsOf);

@@ -7,8 +7,8 @@ import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
 import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { runCommand } from '../command.ts';
 import { missingServers } from '../testFiles.ts';
-import { realRun, seededRuns } from './runs.ts';
-import type { Unit } from './unit.ts';
+import { describeSearch, realRun, seededRuns, seedRange, type RealRun } from './runs.ts';
+import { further, type Outcome, type Unit } from './unit.ts';
 
 const page = readFileSync('harness/docs/gallery.md', 'utf8');
 const entry =
@@ -19,36 +19,69 @@ const tableCommand = /^npx --no-install ordeal sim libraries\/\S+ (.*)$/m;
 const tableTest = /(?<=\|`)[\w-]+\.ordeal\.js[^`]*(?=`\|)/g;
 const fixedLibrarySeeds = 200;
 const shrunkOperationsMax = 10;
-const seeds = 5;
+const seeds = seedRange(1, 5);
 const foundMin = 4;
+/** What a run takes beyond its time limit. */
+const overSeconds = 10;
+/** Debian 12's server is too old for it, so a release does not wait for it. */
+const needsNewerServer = 'nats-fsync';
 
-async function galleryUnit([, file = '', flags = '', limit = '', fix = '']: RegExpMatchArray): Promise<Unit> {
-  const missing = await missingServers(file);
-  const exitCodes = async (set: readonly string[]): Promise<readonly (number | null)[]> => {
-    const args = ['--system', file, ...flags.split(' '), ...set];
-    const runs = await seededRuns(seeds, (seed) => realRun([...args, '--seed', `${seed}`], Number(limit)));
-    return runs.map(({ code }) => code);
-  };
-  return {
-    name: `gallery: ${basename(file, '.ordeal.ts')}`,
-    seconds: 250,
-    lacking: () => [...missing, whyNoNamespaces()].filter((why) => why !== null),
-    async run() {
-      const broken = await exitCodes([]);
-      const found = broken.filter((code) => code === 1).length;
-      const fixed = await exitCodes(fix.split(' '));
-      return {
-        passed: found >= foundMin && fixed.every((code) => code === 0),
-        figure: `found in ${found} of ${seeds} runs, exit codes ${broken.join(' ')}; with ${fix}, exit codes ${fixed.join(' ')}`,
-      };
-    },
-  };
+/** A release needs the bug found once, and the fix to pass once. Further units measure both in five runs. */
+function serverUnits(
+  [, file = '', flags = '', limit = '', fix = '']: RegExpMatchArray,
+  missing: readonly string[],
+): readonly Unit[] {
+  const name = basename(file, '.ordeal.ts');
+  const broken = runWith([]);
+  const fixed = runWith(fix.split(' '));
+  const isFound = ({ code }: RealRun): boolean => code === 1;
+
+  function runWith(set: readonly string[]): (seed: number) => Promise<RealRun> {
+    return (seed) =>
+      realRun(['--system', file, ...flags.split(' '), ...set, '--seed', `${seed}`], Number(limit));
+  }
+
+  function unit(claim: string, runCount: number, run: Unit['run']): Unit {
+    return {
+      name: `gallery: ${name} ${claim}`,
+      seconds: runCount * (Number(limit) + overSeconds),
+      cores: 1,
+      lacking: () => [...missing, whyNoNamespaces()].filter((why) => why !== null),
+      run,
+    };
+  }
+
+  async function fixPasses(tried: readonly number[]): Promise<Outcome> {
+    const runs = await seededRuns(tried, fixed);
+    return { passed: runs.every(({ code }) => code === 0), figure: `with ${fix}, ${exitCodesOf(runs)}` };
+  }
+
+  const once = [
+    unit('is found', 1, async () => {
+      const runs = await seededRuns(seeds, broken, isFound);
+      const found = runs.filter(isFound);
+      return { passed: found.length > 0, figure: describeSearch({ runs, found }) };
+    }),
+    unit('passes with its fix (seed 1)', 1, () => fixPasses(seeds.slice(0, 1))),
+  ];
+  const often = [
+    unit('is found four times in five', seeds.length, async () => {
+      const runs = await seededRuns(seeds, broken);
+      return { passed: runs.filter(isFound).length >= foundMin, figure: exitCodesOf(runs) };
+    }),
+    unit('passes with its fix (seeds 2 to 5)', seeds.length - 1, () => fixPasses(seeds.slice(1))),
+  ];
+  return [...(name === needsNewerServer ? once.map(further) : once), ...often.map(further)];
+}
+
+function exitCodesOf(runs: readonly RealRun[]): string {
+  return `exit codes ${runs.map(({ code }) => code).join(' ')}`;
 }
 
 function libraryUnit([, broken = '', file = '', count = '', fixed = '']: RegExpMatchArray): Unit {
   return {
     name: `gallery: ${basename(file, '.ordeal.js')}`,
-    seconds: 120,
+    seconds: 60,
     async run() {
       const [failure] = (await simulateWith(broken, file, Number(count))).failures;
       const { operations = Infinity, finalOperations = 0 } = failure?.shrunk ?? {};
@@ -81,7 +114,8 @@ function simulateWith(version: string, file: string, count: number): Promise<Sim
 /** Each row of the table is found by its command, and all but lowdb's also without Ordeal. */
 const currentReleases: Unit = {
   name: 'gallery: current releases',
-  seconds: 180,
+  seconds: 150,
+  cores: 1,
   run: () =>
     withTemporaryFolder('ordeal-gallery-', async (folder) => {
       cpSync('test/examples/gallery/libraries', folder, { recursive: true });
@@ -91,7 +125,10 @@ const currentReleases: Unit = {
       const missed: string[] = [];
       for (const row of rows) {
         const [file = '', ...set] = row.split(' ');
-        const { code } = await runCommand(['sim', join(folder, file), ...set, ...flags, '--no-store'], 300);
+        const { code } = await runCommand(
+          ['sim', join(folder, file), ...set, ...flags, '--jobs', '1', '--no-store'],
+          300,
+        );
         if (code !== 1) missed.push(row);
       }
       const args = ['--test-reporter=tap', 'without-ordeal.js'];
@@ -111,4 +148,4 @@ if (entries.length + libraries.length !== page.split('\n### ').length - 1)
 
 // One at a time: side by side, each file would compile the library and start a loader, within the others' deadlines.
 export const galleryUnits: Unit[] = [currentReleases, ...libraries.map(libraryUnit)];
-for (const one of entries) galleryUnits.push(await galleryUnit(one));
+for (const one of entries) galleryUnits.push(...serverUnits(one, await missingServers(one[1]!)));

@@ -51,7 +51,7 @@ function unitsOf({ name, tier, variable }: Selection, file: string): readonly Un
     name: `${name}: ${file}${parts.length > 1 ? `, part ${index + 1} of ${parts.length}` : ''}`,
     file,
     seconds,
-    usesOneCore: true,
+    cores: 1,
     ...(tier !== 'long' && { isFurther: true }),
     async run() {
       build ??= buildTests([...new Set([...filesInDepth.values()].flat())]);

@@ -2,7 +2,7 @@
  * Example programs for Maelstrom's workloads: the correct ones pass ten seeds, and the buggy ones fail within five.
  */
 import { npmRun } from '../command.ts';
-import { describeSearch, realRun, seededRuns, type RealRun } from './runs.ts';
+import { describeSearch, inTenSeeds, realRun, seededRuns, seedRange, type RealRun } from './runs.ts';
 import type { Unit } from './unit.ts';
 
 /** Each program in test/submissions/maelstrom-…, with a bug that it can enable. */
@@ -14,8 +14,7 @@ const examples: readonly (readonly [name: string, mistake: string])[] = [
   ['raft', 'local-reads'],
 ];
 
-const correctSeeds = 10;
-const buggySeeds = 5;
+const buggySeeds = seedRange(1, 5);
 const timeLimitSeconds = 15;
 
 function runOf(name: string, flags: readonly string[] = [], args: readonly string[] = []) {
@@ -25,23 +24,20 @@ function runOf(name: string, flags: readonly string[] = [], args: readonly strin
 }
 
 /** Runs under all the faults that the program claims to survive. */
-function holds(name: string): Unit {
-  return {
-    name: `maelstrom-${name} holds`,
-    seconds: 150,
-    run: async () => {
-      const runs = await seededRuns(correctSeeds, runOf(name));
-      const other = runs.find(({ code }) => code !== 0);
-      const figure = `in ${runs.filter(({ code }) => code === 0).length} of ${runs.length} seeds`;
-      return { passed: other === undefined, figure: figure + (other ? `; not so: ${other.repro}` : '') };
-    },
-  };
+function holds(name: string): readonly Unit[] {
+  return inTenSeeds({ name: `maelstrom-${name} holds`, seconds: 25 }, async (seeds) => {
+    const runs = await seededRuns(seeds, runOf(name));
+    const other = runs.find(({ code }) => code !== 0);
+    const figure = `in ${runs.filter(({ code }) => code === 0).length} of ${runs.length} seeds`;
+    return { passed: other === undefined, figure: figure + (other ? `; not so: ${other.repro}` : '') };
+  });
 }
 
 function isFound(name: string, mistake: string): Unit {
   return {
     name: `maelstrom-${name} --mistake ${mistake} is found`,
-    seconds: 40,
+    seconds: 25,
+    cores: 1,
     run: async () => {
       const run = runOf(name, ['--faults', 'partition'], ['--mistake', mistake]);
       const runs = await seededRuns(buggySeeds, run, ({ code }) => code === 1);
@@ -63,6 +59,6 @@ const benchmark: Unit = {
 
 export const maelstromUnits: readonly Unit[] = [
   ...examples.map(([name, mistake]) => isFound(name, mistake)),
-  ...examples.map(([name]) => holds(name)),
+  ...examples.flatMap(([name]) => holds(name)),
   benchmark,
 ];

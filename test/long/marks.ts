@@ -46,7 +46,7 @@ function unitOf(grading: Grading): Unit {
   return {
     name,
     seconds: gradingSeconds[group] ?? 30,
-    usesOneCore: true,
+    cores: 1,
     lacking: () => missingFor(group),
     run: async () => outcomeOf(name, await graded(grading), grading),
   };

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { nativeCases, type SimCase } from '../../harness/selfbench/simCases.ts';
 import { missingProgram } from '../programs.ts';
 import { simulate } from './runs.ts';
-import type { Unit } from './unit.ts';
+import { further, type Unit } from './unit.ts';
 
 /** With more workers than cores, each is under load. */
 const manyJobs = availableParallelism() + 1;
@@ -26,6 +26,6 @@ function repeats(name: string, { flags }: SimCase, seeds: number): Omit<Unit, 's
 
 export const nativeUnits: readonly Unit[] = [
   { ...repeats('Go', nativeCases.go, 200), seconds: 90, lacking: () => missingProgram('go') },
-  { ...repeats('Java', nativeCases.java, 30), seconds: 180, lacking: () => missingProgram('javac') },
-  { ...repeats('etcd', nativeCases.etcd, 30), seconds: 180, lacking: () => missingProgram('etcd') },
+  further({ ...repeats('Java', nativeCases.java, 30), seconds: 180, lacking: () => missingProgram('javac') }),
+  further({ ...repeats('etcd', nativeCases.etcd, 30), seconds: 180, lacking: () => missingProgram('etcd') }),
 ];

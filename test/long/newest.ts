@@ -23,6 +23,7 @@ function testUnit(name: string): Unit {
   const file = `test/${name}.test.ts`;
   return {
     ...mochaUnit(`newest tools: ${file}`, file, { ...env, ORDEAL_LONG: 'yes' }, pathOf('node')),
+    isFurther: true,
     lacking,
   };
 }
@@ -32,6 +33,7 @@ function gradingUnit(name: string, model: string, test = 'write-and-read'): Unit
   return {
     name: `newest tools: grading ${name}`,
     seconds: 30,
+    isFurther: true,
     lacking,
     run: () =>
       withTemporaryFolder('ordeal-newest-', async (folder) => {

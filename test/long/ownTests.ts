@@ -7,32 +7,38 @@ import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { installProblem } from '../../harness/targets/database/installed.ts';
 import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
 import { missingProgram } from '../programs.ts';
+import { inTenSeeds } from './runs.ts';
 import type { Unit } from './unit.ts';
 
 const system = 'test/examples/inventory/inventory.ordeal.ts';
-const seeds = 10;
 
-function inventory(sale: string, expected: boolean): Unit {
-  return {
+function inventory(sale: string, expected: boolean): readonly Unit[] {
+  const unit = {
     name: `the inventory example ${expected ? 'holds' : 'oversells'} with sale=${sale}`,
-    seconds: 150,
+    seconds: 16,
     lacking: () => [installProblem(postgresql), whyNoNamespaces()].filter((why) => why !== null),
-    run: () =>
-      withTemporaryFolder(join(tmpdir(), 'ordeal-inventory-'), async (out) => {
-        let matching = 0;
-        for (let seed = 1; seed <= seeds; seed++)
-          if ((await runTest({ system, set: { sale }, timeLimit: 10, seed, out })).valid === expected)
-            matching++;
-        return { passed: matching === seeds, figure: `${matching} of ${seeds} seeds` };
-      }),
   };
+  return inTenSeeds(unit, (seeds) =>
+    withTemporaryFolder(join(tmpdir(), 'ordeal-inventory-'), async (out) => {
+      let matching = 0;
+      for (const seed of seeds)
+        if ((await runTest({ system, set: { sale }, timeLimit: 10, seed, out })).valid === expected)
+          matching++;
+      return { passed: matching === seeds.length, figure: `${matching} of ${seeds.length} seeds` };
+    }),
+  );
 }
 
-export const inventoryUnits: readonly Unit[] = [inventory('unlocked', false), inventory('locked', true)];
+export const inventoryUnits: readonly Unit[] = [
+  ...inventory('unlocked', false),
+  ...inventory('locked', true),
+];
 
+/** `.ci/install` does not install Patroni, so a release does not wait for it. */
 export const patroniUnit: Unit = {
   name: 'Patroni with etcd loses no write under the default faults',
   seconds: 90,
+  isFurther: true,
   lacking: () => [
     ...missingProgram('patroni'),
     ...missingProgram('etcd'),

@@ -30,6 +30,7 @@ function environmentFor(unit: string): NodeJS.ProcessEnv {
 export const pairUnits: readonly Unit[] = unitNames.map((unit) => ({
   name: `pairs of mistakes: ${unit}`,
   seconds: 120,
+  isFurther: true,
   lacking: () => missingPython(...modulesOf(unit)),
   run: () =>
     withTemporaryFolder('ordeal-pairs-', async (out) => {

@@ -12,6 +12,7 @@ const random = mochaUnit('power loss: random file operations', 'test/harness/run
 
 export const powerUnits: readonly Unit[] = [random, ...databases].map((unit) => ({
   ...unit,
-  seconds: 90,
+  seconds: 70,
+  cores: 1,
   lacking: missingForPowerLoss,
 }));

@@ -1,36 +1,37 @@
 /** Runs of Raft on real processes, with checks beyond their verdict. */
-import { realRun, seededRuns } from './runs.ts';
-import type { Outcome, Unit } from './unit.ts';
+import { realRun, seededRuns, seedRange } from './runs.ts';
+import { further, type Outcome, type Unit } from './unit.ts';
 
-/** The default run, over several seeds: valid, in time, with the leader hit. */
-const defaultRuns: Unit = {
-  name: 'default runs are valid and in time',
-  seconds: 240,
-  run: async () => {
-    const lines: string[] = [];
-    let passed = true;
-    for (const seed of [1, 2, 3, 4, 5, 6]) {
-      // One at a time, because duration and throughput are checked.
+/** The default run: valid, in time, with the leader hit. It has the machine to itself, because duration and throughput are checked. */
+function defaultRun(seed: number): Unit {
+  return {
+    name: `the default run is valid and in time (seed ${seed})`,
+    seconds: 42,
+    run: async () => {
+      // The first run after an edit also compiles the nodes.
+      await realRun(['--model', 'raft', '--faults', 'none'], 1);
       const run = await realRun(['--model', 'raft', '--seed', String(seed)], 30);
       const { valid, operations, overSeconds, probes } = run;
       const changes = probes['leader-changes'] ?? 0;
-      passed &&= valid === true && overSeconds <= 8 && operations.ok >= 2000 && changes >= 1;
-      lines.push(
-        `seed ${seed}: ${valid}, ${operations.ok} ok, ${changes} leader changes, +${overSeconds.toFixed(1)} s`,
-      );
-    }
-    return { passed, figure: lines.join('; ') };
-  },
-};
+      return {
+        passed: valid === true && overSeconds <= 8 && operations.ok >= 2000 && changes >= 1,
+        figure: `${valid}, ${operations.ok} ok, ${changes} leader changes, +${overSeconds.toFixed(1)} s`,
+      };
+    },
+  };
+}
 
-/** Membership changes on real processes. */
+/** Membership changes on real processes. A run may miss some of the faults, so the ten are one unit. */
 const memberRuns: Unit = {
   name: 'ten runs whose members change, lose their disks and restart all at once are valid',
-  seconds: 100,
+  seconds: 190,
+  cores: 1,
   run: async () => {
     const names = ['membership', 'rejoin-empty', 'restart-all', 'partition'];
     const flags = ['--model', 'raft', '--faults', names.join(','), '--fault-interval', '2'];
-    const runs = await seededRuns(10, (seed) => realRun([...flags, '--seed', String(seed)], 12));
+    const runs = await seededRuns(seedRange(1, 10), (seed) =>
+      realRun([...flags, '--seed', String(seed)], 12),
+    );
     const lines = runs.map(({ seed, valid, operations }) => `seed ${seed}: ${valid}, ${operations.ok} ok`);
     const idle = names.filter((name) => !runs.some(({ faults }) => faults[name]?.effective));
     if (idle.length > 0) lines.push(`never effective: ${idle.join(', ')}`);
@@ -62,5 +63,7 @@ const staleReads: Unit = {
   },
 };
 
-/** The default runs are timed, so they do not come first: the first run also compiles the nodes. */
-export const processUnits: readonly Unit[] = [staleReads, defaultRuns, memberRuns];
+export const processUnits: readonly Unit[] = [
+  defaultRun(1),
+  ...[...seedRange(2, 6).map(defaultRun), memberRuns, staleReads].map(further),
+];

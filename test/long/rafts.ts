@@ -63,6 +63,7 @@ function findUnit(find: Find): Unit {
   return {
     name: `rafts: ${find.server} ${find.flags} shows ${find.kind}`,
     seconds: find.kind === 'stall' ? 120 : 20,
+    cores: 1,
     lacking: () => [...lackingFor[find.server]!(), ...missingProgram('cc')],
     run: () => withTemporaryFolder('ordeal-long-', (out) => findAndReplay(find, out)),
   };
@@ -71,7 +72,8 @@ function findUnit(find: Find): Unit {
 function realUnit(server: string): Unit {
   return {
     name: `rafts: ${server} passes on real processes without faults`,
-    seconds: 20,
+    seconds: 12,
+    cores: 1,
     lacking: () => [...lackingFor[server]!(), whyNoNamespaces()].filter((why) => why !== null),
     async run() {
       const { code } = await realRun(

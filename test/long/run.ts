@@ -1,50 +1,33 @@
-/** `npm run test:long`: chooses the units to run, and remembers those that have passed. */
-import { createHash } from 'node:crypto';
+/** `npm run test:long`: chooses the units to run, and remembers their results. */
+import { setMaxListeners } from 'node:events';
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { fs, glob } from 'zx';
 import { orElse } from '../../harness/base/orElse.ts';
 import { sourceFolders } from '../../harness/build/compiled.js';
 import { exitCodes } from '../../harness/contract/exit.ts';
 import { changedSince } from '../suite/changed.ts';
 import { readReferrers } from '../suite/references.ts';
 import { allTestFiles } from '../suite/selection.ts';
-import { runUnits, sampleOf, shardOf } from './runner.ts';
-import { interleaved, unitsNear } from './selection.ts';
-import type { Outcome, Unit } from './unit.ts';
+import { addResults, currentCode, forget, readResults, recordFile, standingPasses } from './record.ts';
+import { inRunningOrder, runUnits } from './runner.ts';
+import { oldestFirst, sampleOf, shardOf, unitsNear } from './selection.ts';
+import { durationText, Timing } from './timing.ts';
+import type { Unit } from './unit.ts';
+import { executorFor } from './unitProcess.ts';
 import { kinds, longUnits } from './units.ts';
 
 const usage = `npm run test:long -- [FLAG…] [WORD…]
-Runs the long tests, or those with one of the words in their name.
+Runs the release set, or all units with one of the words in their name.
+A unit that has passed is left out until something near it changes.
 
-    --changed [REV]  only those near what has changed since REV (HEAD). It takes no words
-    --budget 15m     as many as fit, with about the same time for each kind. Other code draws another sample
+    --budget 2h      starts only what fits: the release set, and then further units, the oldest passes first
+    --release        no further units, even with --budget or words
+    --changed [REV]  only units near what has changed since REV (HEAD). It takes no words
     --shard I/N      one of N parts of equal duration
-    --turn N         a sample of the units that rotate
-    --fresh          also those that have passed on the same code. Without it, a run resumes the last one
-    --list           only prints them in order, with their estimated time
+    --fresh          first forgets the passes of the chosen units
+    --list           only prints the units, with their declared and measured times
 
 Exits 1 if a unit failed, and 2 if none failed but some did not run.`;
-
-const cacheFile = 'node_modules/.cache/ordeal/test-long.json';
-/** The environment variables that change what a unit tests. */
-const settings = ['ORDEAL_MUTANTS', 'ORDEAL_MUTANT_SEED', 'ORDEAL_NEWEST'];
-
-interface Cache {
-  readonly hash: string;
-  readonly outcomes: Record<string, Outcome>;
-}
-
-/** A hash of all the code and settings that the outcomes depend on. */
-async function codeHash(): Promise<string> {
-  const hash = createHash('sha256').update(process.version);
-  for (const name of settings) hash.update(`${name}=${process.env[name] ?? ''}\n`);
-  const code = [...sourceFolders, 'test'].map(
-    (folder) => `${folder}/**/*.{ts,tsx,js,cjs,mjs,c,py,go,java,json,yaml,proto}`,
-  );
-  for (const file of (await glob([...code, 'package-lock.json'])).sort())
-    hash.update(file).update(fs.readFileSync(file));
-  return hash.digest('hex').slice(0, 16);
-}
 
 function usageError(message: string): never {
   process.stderr.write(`error: ${message}\n\n${usage}\n`);
@@ -62,59 +45,112 @@ function parseShard(text: string): readonly [index: number, count: number] {
   return index >= 1 && index <= count ? [index, count] : usageError(`--shard ${text}: write I/N, as in 2/8`);
 }
 
-function parseTurn(text: string): number {
-  return /^\d+$/.test(text) ? Number(text) : usageError(`--turn ${text}: write a whole number`);
-}
-
 const options = {
   shard: { type: 'string', default: '1/1' },
   budget: { type: 'string' },
   changed: { type: 'boolean' },
   fresh: { type: 'boolean' },
   list: { type: 'boolean' },
-  turn: { type: 'string' },
+  release: { type: 'boolean' },
 } as const;
 const { values: flags, positionals: words } =
   orElse(() => parseArgs({ options, allowPositionals: true }), undefined) ??
   usageError(`a flag is unknown or lacks its value: ${process.argv.slice(2).join(' ')}`);
+if (flags.list && flags.fresh) usageError('--list changes nothing, so leave out --fresh');
+const budgetSeconds = flags.budget === undefined ? Infinity : parseSeconds(flags.budget);
 const print = (line: string): boolean => process.stdout.write(`${line}\n`);
+
+const testFiles = allTestFiles();
+const referrers = readReferrers([...sourceFolders, 'test']);
+const near = (changed: readonly string[]): readonly Unit[] => unitsNear(changed, kinds, testFiles, referrers);
 
 function unitsNamed(): readonly Unit[] {
   if (words.length === 0) return longUnits;
   const named = longUnits.filter(({ name }) => words.some((word) => name.includes(word)));
-  return named.length > 0 ? named : usageError(`no unit has ${words.join(' or ')} in its name`);
+  if (named.length === 0) usageError(`no unit has ${words.join(' or ')} in its name`);
+  if (flags.release && named.every(({ isFurther }) => isFurther))
+    usageError('none of these units is in the release set, so leave out --release');
+  return named;
 }
 
 function unitsForChange(): readonly Unit[] {
   if (words.length > 1) usageError('--changed takes one revision');
   const [revision = 'HEAD'] = words;
-  const changed =
-    orElse(() => changedSince(revision), undefined) ?? usageError(`git knows no revision ${revision}`);
-  const near = unitsNear(changed, kinds, allTestFiles(), readReferrers([...sourceFolders, 'test']));
-  print(`Near the changes since ${revision}: ${near.length} of ${longUnits.length} long tests.`);
-  return near;
+  const units = near(
+    orElse(() => changedSince(revision), undefined) ?? usageError(`git knows no revision ${revision}`),
+  );
+  print(`Near the changes since ${revision}: ${units.length} of ${longUnits.length} long tests.`);
+  return units;
 }
 
-const sample = flags.turn === undefined ? longUnits : sampleOf(longUnits, parseTurn(flags.turn));
-const wanted = (flags.changed ? unitsForChange() : unitsNamed()).filter((unit) => sample.includes(unit));
-const shard = shardOf(wanted, ...parseShard(flags.shard));
-const hash = await codeHash();
-const byKind = kinds.map((kind) => kind.units.filter((unit) => shard.includes(unit)));
-const units = flags.budget === undefined ? shard : interleaved(byKind, hash);
+/** The units that have to pass, and those of which a sample is drawn. Each are shared out among the shards by themselves. */
+function chooseUnits(): Readonly<Record<'required' | 'optional', readonly Unit[]>> {
+  const wanted = flags.changed ? unitsForChange() : unitsNamed();
+  const shard = parseShard(flags.shard);
+  const release = shardOf(
+    wanted.filter(({ isFurther }) => !isFurther),
+    ...shard,
+  );
+  const further = shardOf(flags.release ? [] : wanted.filter(({ isFurther }) => isFurther), ...shard);
+  if (flags.budget !== undefined) return { required: release, optional: further };
+  const areNamed = !flags.changed && words.length > 0;
+  return { required: areNamed ? [...release, ...further] : release, optional: [] };
+}
 
-if (flags.list) {
-  for (const { seconds, name } of units) print(`${String(seconds).padStart(4)} s  ${name}`);
-} else {
-  const budgetSeconds = flags.budget === undefined ? Infinity : parseSeconds(flags.budget);
-  const stored = (await fs.readJson(cacheFile).catch(() => null)) as Cache | null;
-  const outcomes = stored?.hash === hash ? stored.outcomes : {};
-  process.exitCode = await runUnits(units, {
+const { required, optional } = chooseUnits();
+const file = recordFile();
+if (flags.fresh) forget(file, [...required, ...optional]);
+const code = currentCode();
+const results = readResults(file);
+const passes = standingPasses(results, near);
+const timing = new Timing(availableParallelism(), results);
+
+function sample(leftSeconds: number): readonly Unit[] {
+  const candidates = optional.filter(({ name }) => passes.get(name)?.isOnThisCode !== true);
+  // A machine without a record, such as GitHub's, thus draws another sample each day.
+  const today = new Date().toDateString();
+  return sampleOf(oldestFirst(candidates, results, today), leftSeconds, timing);
+}
+
+function list(): void {
+  const due = required.filter(({ name }) => !passes.has(name));
+  const sampled = sample(budgetSeconds - timing.wallSeconds(due));
+  print('declared  measured  cores  state   unit');
+  for (const unit of [...inRunningOrder(required, timing), ...inRunningOrder(sampled, timing)]) {
+    const measured = timing.measuredSeconds(unit);
+    const times = [`${unit.seconds} s`, measured === undefined ? '' : `${Math.round(measured)} s`];
+    const state = due.includes(unit) || sampled.includes(unit) ? 'due   ' : 'passed';
+    const cores = String(unit.cores ?? 'all').padStart(5);
+    print([...times.map((time) => time.padStart(8)), cores, state, unit.name].join('  '));
+  }
+  const total = (units: readonly Unit[]): string =>
+    `${units.length} units, about ${durationText(timing.wallSeconds(units))}`;
+  print(
+    `On ${timing.cores} cores: ${total([...required, ...sampled])}. Due: ${total([...due, ...sampled])}.`,
+  );
+}
+
+async function run(): Promise<number> {
+  const execute = await executorFor(kinds);
+  const interrupt = new AbortController();
+  // Each running unit listens.
+  setMaxListeners(Infinity, interrupt.signal);
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interrupt.abort());
+  // Ctrl-C also ends the reader of a pipe, and the units must still be stopped.
+  process.stdout.on('error', () => interrupt.abort());
+  return runUnits(required, {
     budgetSeconds,
-    earlier: flags.fresh ? {} : outcomes,
+    passes,
+    sample,
+    timing,
+    execute,
+    // Ample for a busy machine, and for a search that needs all its seeds.
+    limitSeconds: (unit) => 600 + 3 * unit.seconds,
+    interrupt: interrupt.signal,
+    record: (name, result) => addResults(file, { [name]: { ...result, code } }),
     print,
-    record: (name, outcome) => {
-      outcomes[name] = outcome;
-      fs.outputJsonSync(cacheFile, { hash, outcomes } satisfies Cache);
-    },
   });
 }
+
+if (flags.list) list();
+else process.exitCode = await run();

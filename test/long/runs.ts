@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Results } from '../../harness/contract/results.ts';
 import { runDefaults } from '../../harness/results/repro.ts';
 import { npmRun } from '../command.ts';
-import { twoAtATime } from './twoAtATime.ts';
+import type { Outcome, Unit } from './unit.ts';
 
 export interface SimSummary {
   readonly seeds: number;
@@ -62,33 +62,48 @@ export async function realRun(
   }
 }
 
-/**
- * Runs seeds 1 to `count`, two at a time, until all are done or one satisfies `shouldStop`. Returns the runs in seed
- * order. They disturb each other a little, as they would on a user's machine. Rethrows the first error.
- */
+/** The seeds from `first` to `last`, inclusive. */
+export function seedRange(first: number, last: number): readonly number[] {
+  return Array.from({ length: last - first + 1 }, (_, at) => first + at);
+}
+
+/** Runs the seeds in turn, until all are done or one satisfies `shouldStop`. */
 export async function seededRuns(
-  count: number,
+  seeds: readonly number[],
   run: (seed: number) => Promise<RealRun>,
   shouldStop: (result: RealRun) => boolean = () => false,
 ): Promise<readonly RealRun[]> {
   const results: RealRun[] = [];
-  const problems: unknown[] = [];
-  function* seeds(): Generator<number> {
-    for (let seed = 1; seed <= count && problems.length === 0 && !results.some(shouldStop); seed++)
-      yield seed;
+  for (const seed of seeds) {
+    results.push(await run(seed));
+    if (results.some(shouldStop)) break;
   }
-  await twoAtATime(seeds(), async (seed) => {
-    try {
-      results.push(await run(seed));
-    } catch (error) {
-      problems.push(error);
-    }
-  });
-  if (problems.length > 0) throw problems[0];
-  return results.sort((one, other) => one.seed - other.seed);
+  return results;
 }
 
-const searchedSeeds = 10;
+/**
+ * A claim about each of ten seeds, as two units: the first seed for a release, and the others as a further unit. `seconds` is the
+ * time of one run. Runs on neighbouring cores disturb each other a little, as they would on a user's machine.
+ */
+export function inTenSeeds(
+  { name, seconds, ...needs }: Pick<Unit, 'name' | 'seconds' | 'lacking'>,
+  check: (seeds: readonly number[]) => Promise<Outcome>,
+): readonly Unit[] {
+  const others = seedRange(2, 10);
+  return [
+    { ...needs, name: `${name} (seed 1)`, seconds, cores: 1, run: () => check([1]) },
+    {
+      ...needs,
+      name: `${name} (seeds 2 to 10)`,
+      seconds: others.length * seconds,
+      cores: 1,
+      isFurther: true,
+      run: () => check(others),
+    },
+  ];
+}
+
+const searchedSeeds = seedRange(1, 10);
 export const timeLimitSeconds = 8;
 
 export interface SeedSearch {
@@ -113,5 +128,5 @@ export function describeSearch({ runs, found }: SeedSearch): string {
   const [first] = found;
   return first === undefined
     ? `in none of ${runs.length} seeds: ${runs.map(({ code }) => `exit ${code}`).join(', ')}`
-    : `in ${found.length} of ${runs.length} seeds: ${first.repro}`;
+    : `at seed ${first.seed}: ${first.repro}`;
 }

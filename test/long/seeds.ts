@@ -1,6 +1,6 @@
 /** Many simulated seeds of the reference models, with and without a planted bug. */
 import { simulate } from './runs.ts';
-import type { Unit } from './unit.ts';
+import { further, type Unit } from './unit.ts';
 
 /** A correct model passes a thousand seeds, across all profiles. */
 function cleanSeeds(args: readonly string[]): Unit {
@@ -20,7 +20,6 @@ function cleanSeeds(args: readonly string[]): Unit {
 }
 
 const cleanUnits: readonly Unit[] = [
-  cleanSeeds(['--model', 'raft']),
   cleanSeeds(['--model', 'raft', '--profile', 'members']),
   // Every way of reading behind proxies.
   ...[
@@ -35,7 +34,7 @@ const cleanUnits: readonly Unit[] = [
   ].map((args) => cleanSeeds([...args, '--set', 'proxy=on'])),
 ];
 
-/** A planted bug must be found by the simulator. */
+/** A planted bug must be found by a search. CI shows each by its pinned seed or scenario. */
 function bugIsFound(bug: string, seeds: number): Unit {
   return {
     name: `the simulator finds ${bug}`,
@@ -63,4 +62,7 @@ const foundBySimulator: readonly Unit[] = [
   bugIsFound('two-changes-at-once', 300),
 ];
 
-export const seedUnits: readonly Unit[] = [...cleanUnits, ...foundBySimulator];
+export const seedUnits: readonly Unit[] = [
+  cleanSeeds(['--model', 'raft']),
+  ...[...cleanUnits, ...foundBySimulator].map(further),
+];

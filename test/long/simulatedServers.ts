@@ -6,19 +6,20 @@ import type { SimFailure, SimResult } from '../../harness/campaign/result.ts';
 import { npmRun } from '../command.ts';
 import { missingProgram } from '../programs.ts';
 import { simulate } from './runs.ts';
-import type { Outcome, Unit } from './unit.ts';
+import { further, type Outcome, type Unit } from './unit.ts';
 
 type Server = 'etcd' | 'redis-server';
 
 const limitSeconds = 1800;
 
-function passes(server: Server, flags: string, count: number): Unit {
+function passes(server: Server, flags: string, first: number, count: number): Unit {
   return {
-    name: `${count} simulated seeds are clean: ${flags}`,
+    name: `simulated seeds ${first} to ${first + count - 1} are clean: ${flags}`,
     seconds: (server === 'etcd' ? 4 : 2) * count,
+    isFurther: true,
     lacking: () => [...missingProgram(server), ...missingProgram('cc')],
     run: async () => {
-      const args = `${flags} --seeds ${count} --seed 1`.split(' ');
+      const args = `${flags} --seeds ${count} --seed ${first}`.split(' ');
       const { seeds, operations, failures, unknown } = await simulate(args, limitSeconds);
       const figure = `${seeds} seeds, ${operations} operations, ${failures.length} failures, ${unknown} unknown`;
       return { passed: seeds === count && failures.length === 0 && unknown === 0, figure };
@@ -63,7 +64,8 @@ export function historyIn(folder: string): string {
 
 export const simulatedServerUnits: readonly Unit[] = [
   violates('etcd', '--system etcd --set reads=serializable --guarantee linearizable', 'linearizable'),
-  violates('redis-server', '--system redis', 'no-lost-writes'),
-  passes('etcd', '--system etcd', 100),
-  passes('redis-server', '--system redis --set wait=2', 20),
+  further(violates('redis-server', '--system redis', 'no-lost-writes')),
+  passes('etcd', '--system etcd', 1, 50),
+  passes('etcd', '--system etcd', 51, 50),
+  passes('redis-server', '--system redis --set wait=2', 1, 20),
 ];

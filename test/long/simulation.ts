@@ -14,6 +14,7 @@ import type { Outcome, Unit } from './unit.ts';
 const shrinking: Unit = {
   name: 'planted bugs shrink to a few steps',
   seconds: 240,
+  cores: 1,
   run: async () => {
     const shrunk: Record<'faults' | 'operations' | 'seconds', number>[] = [];
     for (const { bug, options, seed, kind } of pins.filter(({ clientsOnly }) => !clientsOnly)) {
@@ -35,16 +36,15 @@ const shrinking: Unit = {
 
 /** A correct program must pass 1,000 seeds; a buggy one must fail within 30. */
 function unitOf(name: string, isCorrect: boolean, run: Unit['run']): Unit {
-  return {
-    name: `simulated: ${name} ${isCorrect ? 'passes' : 'is found'}`,
-    seconds: isCorrect ? 150 : 15,
-    run,
-  };
+  return isCorrect
+    ? { name: `simulated: ${name} passes`, seconds: 150, isFurther: true, run }
+    : { name: `simulated: ${name} is found`, seconds: 15, cores: 1, run };
 }
 
 async function runSeeds(folder: string, isCorrect: boolean, more: readonly string[]): Promise<Outcome> {
   const seeds = isCorrect ? 1000 : 30;
-  const args = ['--submission', folder, '--seeds', String(seeds), '--seed', '1', ...more];
+  const jobs = isCorrect ? [] : ['--jobs', '1'];
+  const args = ['--submission', folder, '--seeds', String(seeds), '--seed', '1', ...jobs, ...more];
   const { failures, unknown } = await simulate(args, 1800);
   const passed = isCorrect ? failures.length + unknown === 0 : failures.length > 0;
   return { passed, figure: `${failures.length} of ${seeds} seeds failed, ${unknown} unknown` };

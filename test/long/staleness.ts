@@ -20,6 +20,8 @@ const effort = { afterMs: [0, 1, 10, 100], readsPerRun: 12000, errorMax: 0.0026 
 export const stalenessUnits: readonly Unit[] = ['lnkd-disk', '5ms'].map((network) => ({
   name: `reads are as fresh as predicted on ${network}`,
   seconds: 210,
+  cores: 1,
+  isFurther: true,
   run: async () => {
     let passed = true;
     const lines: string[] = [];

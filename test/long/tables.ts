@@ -14,13 +14,14 @@ const combinations = ['raft', 'leader-follower'].flatMap((model) =>
 
 export const tableUnits: readonly Unit[] = [
   ...combinations.map((args) => cleanSeeds(args)),
-  ...combinations.map((args) => holds(args)),
+  ...combinations.flatMap((args) => holds(args)),
 ];
 
 function cleanSeeds(args: readonly string[]): Unit {
   return {
     name: `${seeds} simulated seeds are clean: ${args.join(' ')}`,
     seconds: 100,
+    isFurther: true,
     run: async () => {
       const all = [...args, '--seeds', String(seeds), '--seed', '1'];
       const { failures, unknown, operations, ...summary } = await simulate(all, 1200);

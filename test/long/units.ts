@@ -31,7 +31,7 @@ export const kinds: readonly Kind[] = [
   { module: 'test/long/fuzz.ts', units: fuzzUnits, folders: [] },
   {
     module: 'test/long/databases.ts',
-    units: [...databaseUnits.flat(), mongodbUnit],
+    units: [...databaseUnits, mongodbUnit],
     folders: ['harness/targets/database', 'test/examples/mongodb'],
   },
   {

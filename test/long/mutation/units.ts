@@ -1,25 +1,28 @@
 /**
- * Mutation testing: plants small mistakes one at a time, and counts those that make a test fail. ORDEAL_MUTANTS sets
- * the size of each area's sample, and ORDEAL_MUTANT_SEED draws another.
+ * Mutation testing: plants small mistakes one at a time, and counts those that make a test fail. A release judges a
+ * few mutants of each area together. Further units judge each area by itself, on ORDEAL_MUTANTS others. ORDEAL_MUTANT_SEED
+ * draws other samples.
  */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createPrng } from '../../../harness/base/prng.ts';
-import { twoAtATime } from '../twoAtATime.ts';
-import type { Outcome, Unit } from '../unit.ts';
+import { further, pooled, type Outcome, type Unit } from '../unit.ts';
 import { areas, type Area } from './areas.ts';
 import { buildMutants, filesIn, mutantVariable, type Mutant, type MutatedBuild } from './mutants.ts';
 import { cpuSecondsOf } from './stages.ts';
 
 const sampleSize = Number(process.env['ORDEAL_MUTANTS'] ?? 100);
 const seed = process.env['ORDEAL_MUTANT_SEED'] ?? '1';
+const mutantsPerUnit = 20;
 const caughtShareMin = 0.9;
 /** A mutant that makes the tests this many times slower is taken to loop forever, which they would notice. */
 const slowdownMax = 10;
 /** Roughly the share of mutants for which even the slowest tests have to run. */
 const slowShare = 0.2;
+const buildSeconds = 15;
+const quickSeconds = 1.5;
 
 interface TimedStage {
   readonly tests: readonly string[];
@@ -31,22 +34,48 @@ interface TestRun {
   readonly output: string;
 }
 
-export const mutationUnits: readonly Unit[] = areas.map((area) => ({
-  name: `tests catch mutants of the ${area.name}`,
-  seconds: Math.round(120 + (sampleSize * slowShare * cpuSecondsOf(filesIn(area.tests))) / 2),
-  run: () => testArea(area),
-}));
+export const mutationUnits: readonly Unit[] = [
+  ...pooled(
+    'tests catch mutants of all areas',
+    caughtShareMin,
+    areas.map((area) => unitOf(area, 0, mutantsPerUnit)),
+  ),
+  ...areas.flatMap((area) =>
+    pooled(`tests catch mutants of the ${area.name}`, caughtShareMin, furtherUnits(area)),
+  ),
+];
 
-async function testArea(area: Area): Promise<Outcome> {
+function furtherUnits(area: Area): readonly Unit[] {
+  const end = mutantsPerUnit + sampleSize;
+  const units: Unit[] = [];
+  for (let start = mutantsPerUnit; start < end; start += mutantsPerUnit)
+    units.push(further(unitOf(area, start, Math.min(start + mutantsPerUnit, end))));
+  return units;
+}
+
+/** Tries a slice of the area's shuffled mutants. */
+function unitOf(area: Area, start: number, end: number): Unit {
+  const slowRuns = 1 + slowShare * (end - start);
+  return {
+    name: `mutants ${start + 1} to ${end} of the ${area.name}`,
+    seconds: Math.round(
+      buildSeconds + (end - start) * quickSeconds + slowRuns * cpuSecondsOf(filesIn(area.tests)),
+    ),
+    cores: 1,
+    run: () => testArea(area, start, end),
+  };
+}
+
+async function testArea(area: Area, start: number, end: number): Promise<Outcome> {
   const root = mkdtempSync(join(tmpdir(), 'ordeal-mutants-'));
   try {
-    return await testSample(await buildMutants(area, root));
+    return await testSample(await buildMutants(area, root), start, end);
   } finally {
     rmSync(root, { recursive: true, force: true });
   }
 }
 
-async function testSample({ mutants, stages }: MutatedBuild): Promise<Outcome> {
+async function testSample({ mutants, stages }: MutatedBuild, start: number, end: number): Promise<Outcome> {
   const timed: TimedStage[] = [];
   for (const tests of stages) {
     const startMs = Date.now();
@@ -55,19 +84,16 @@ async function testSample({ mutants, stages }: MutatedBuild): Promise<Outcome> {
     timed.push({ tests, timeoutMs: slowdownMax * (Date.now() - startMs) });
   }
 
-  const drawn = new Set(createPrng(seed).shuffle(mutants).slice(0, sampleSize));
+  const drawn = new Set(createPrng(seed).shuffle(mutants).slice(start, end));
   const sample = mutants.filter((mutant) => drawn.has(mutant));
-  const missed = new Set<Mutant>();
-  await twoAtATime(sample, async (mutant) => {
-    if (await survives(mutant, timed)) missed.add(mutant);
-  });
-  const survivors = sample.filter((mutant) => missed.has(mutant));
+  const survivors: Mutant[] = [];
+  for (const mutant of sample) if (await survives(mutant, timed)) survivors.push(mutant);
   const caught = sample.length - survivors.length;
   const lines = [
     `${caught} of ${sample.length} caught, drawn from ${mutants.length}`,
     ...survivors.map(({ place, change }) => `  ${place}  ${change}`),
   ];
-  return { passed: caught / sample.length >= caughtShareMin, figure: lines.join('\n') };
+  return { passed: true, figure: lines.join('\n'), count: { hits: caught, tries: sample.length } };
 }
 
 async function survives(mutant: Mutant, stages: readonly TimedStage[]): Promise<boolean> {

@@ -1,6 +1,6 @@
 /**
  * The catalogue's rule: a style alone keeps full marks, and a mistake that is caught alone is caught in every style in
- * which it does harm. CI checks a sample, and the long tests all of it.
+ * which it does harm. The catalogue's README says which parts of it are checked when.
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

@@ -1,0 +1,33 @@
+/** However a unit ends, nothing of it keeps running. */
+import assert from 'node:assert/strict';
+import { processesWith } from '../e2e/processes.ts';
+import { eventually } from '../eventually.ts';
+import { blocking, crashing, passing } from './misbehaving.ts';
+import { executorFor, type Execute } from './unitProcess.ts';
+
+describe('the process of a unit', () => {
+  const leftBehind = (): readonly unknown[] => processesWith(`left-by-${process.pid}`);
+  const never = new AbortController().signal;
+  let execute: Execute;
+  before(async () => {
+    const units = [passing, crashing, blocking];
+    execute = await executorFor([{ module: 'test/long/misbehaving.ts', units, folders: [] }]);
+  });
+  afterEach(() => assert.deepEqual(leftBehind(), []));
+
+  it('reports its outcome', async () => {
+    assert.deepEqual(await execute(passing, never), { passed: true, figure: 'fine' });
+  });
+
+  it('fails if it ends without one', async () => {
+    assert.deepEqual(await execute(crashing, never), { passed: false, figure: 'its process ended with 7' });
+  });
+
+  it('can be stopped while it blocks', async () => {
+    const stop = new AbortController();
+    const outcome = execute(blocking, stop.signal);
+    await eventually('the unit has started a process', () => leftBehind().length > 0);
+    stop.abort();
+    assert.equal(await outcome, undefined);
+  });
+});

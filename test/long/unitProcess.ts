@@ -1,0 +1,54 @@
+/**
+ * Runs each unit in a process of its own. There it may change the environment or block the event loop without disturbing
+ * another, and it can be stopped.
+ */
+import { fork } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { compiled, sourceFolders } from '../../harness/build/compiled.js';
+import { endProcesses } from './endProcesses.ts';
+import type { Kind, Outcome, Unit } from './unit.ts';
+
+/** Resolves when nothing of the unit is running any more: to its outcome, or to undefined if `stop` came first. */
+export type Execute = (unit: Unit, stop: AbortSignal) => Promise<Outcome | undefined>;
+
+const mainFile = 'test/long/unitMain.ts';
+
+/** Compiles the modules once. Loading them through tsx would cost every unit several seconds. */
+export async function executorFor(kinds: readonly Kind[]): Promise<Execute> {
+  const entries = [mainFile, ...kinds.map(({ module }) => module)];
+  const folder = await compiled({ entries, folders: [...sourceFolders, 'test'] });
+  const compiledPath = (file: string): string => join(folder, file.replace(/\.ts$/, '.mjs'));
+  return (unit, stop) => {
+    const { module } = kinds.find(({ units }) => units.includes(unit))!;
+    return runInProcess(compiledPath(mainFile), [compiledPath(module), unit.name], stop);
+  };
+}
+
+async function runInProcess(
+  program: string,
+  args: readonly string[],
+  stop: AbortSignal,
+): Promise<Outcome | undefined> {
+  const mark = randomUUID();
+  // Detached, it does not get the terminal's Ctrl-C, which would look like a failure of the unit.
+  const child = fork(program, [...args, mark], {
+    execArgv: [],
+    env: { ...process.env, LONG_TEST_MARK: mark },
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    detached: true,
+  });
+  let sent: Outcome | undefined;
+  child.once('message', (outcome) => (sent = outcome as Outcome));
+  try {
+    return await new Promise((resolve, reject) => {
+      stop.addEventListener('abort', () => resolve(sent), { once: true });
+      child.once('error', reject);
+      child.once('close', (code, signal) =>
+        resolve(sent ?? { passed: false, figure: `its process ended with ${signal ?? code}` }),
+      );
+    });
+  } finally {
+    await endProcesses(mark);
+  }
+}
