@@ -1,9 +1,9 @@
 /**
- * Every `*.fuzz.test.ts` on other histories than in `npm test`: as many for a release, and ten times as many in a further unit. The
+ * The files `*.fuzz.test.ts` on other histories than in `npm test`: as many for a release, and ten times as many in a further unit. The
  * count is fixed, not the time, so every machine tries the same histories.
  */
-import { glob } from 'zx';
 import { costOf, readCosts } from '../suite/costs.ts';
+import { reaching, readReferrers } from '../suite/references.ts';
 import { mochaUnit } from './tests.ts';
 import { further, type Unit } from './unit.ts';
 
@@ -30,4 +30,8 @@ function unitsOf(file: string): readonly Unit[] {
   return [fuzzUnit(file, 1, 1), ...more];
 }
 
-export const fuzzUnits: readonly Unit[] = glob.sync('test/harness/**/*.fuzz.test.ts').sort().flatMap(unitsOf);
+/** A file that does not use this helper has fixed cases, so it would only repeat CI. */
+const seeded = reaching(['test/harness/checkers/fuzz.ts'], readReferrers(['test/harness']));
+const files = [...seeded].filter((file) => file.endsWith('.fuzz.test.ts')).sort();
+
+export const fuzzUnits: readonly Unit[] = files.flatMap(unitsOf);
