@@ -1,4 +1,4 @@
-/** Scores the stated causes of known mistakes. The long tests cover every planted bug, and further ones the catalogue's programs. */
+/** Scores the stated causes of known mistakes. Long tests cover every planted bug, and further ones the catalogue. */
 import assert from 'node:assert/strict';
 import { rowsOf } from '../../harness/contract/explanation.ts';
 import { replace } from '../../harness/grading/catalogue/edits.ts';
@@ -58,17 +58,15 @@ describe('a run that looks like another mistake', () => {
     assert.equal(scoreOf('causal dependencies-ignored', run), 'none');
   });
 
-  const takesOldest = replace('> rank(newest["version"])', '< rank(newest["version"])');
-  for (const [choice, change] of [
-    ['oldest version', takesOldest],
-    ['greatest value', 'greatest-value-wins'],
-  ] as const)
-    it(`is no lag if the read takes the ${choice} of its replies`, async function () {
-      needs(this, missingProgram('python3'));
-      const [run] = await runsOfVariants([[variantOf('quorum', change), 'replicas-differ']]);
-      assert.ok(run, 'it passed');
-      assert.equal(scoreOf('quorum greatest-value-wins', run), 'exact');
-    });
+  it('is no lag if the read takes the oldest version of its replies, or their greatest value', async function () {
+    needs(this, missingProgram('python3'));
+    const takesOldest = replace('> rank(newest["version"])', '< rank(newest["version"])');
+    const runs = await runsOfVariants(
+      [takesOldest, 'greatest-value-wins'].map((change) => [variantOf('quorum', change), 'replicas-differ']),
+    );
+    const scores = runs.map((run) => scoreOf('quorum greatest-value-wins', run ?? assert.fail('it passed')));
+    assert.deepEqual(scores, ['exact', 'exact']);
+  });
 });
 
 describe('a lost write beside a stale read', () => {

@@ -34,6 +34,9 @@ function underFaults(playground: Playground, look: () => void): void {
   }
 }
 
+/** Every model, and every option that adds a kind of message. The other setups differ only in their data or reads. */
+const inCi = /proxyReads|failover|append|sloppy|^eventual|keptWrites|delta|^crdt inventory/;
+
 describe("the playground's displays", () => {
   describe('label every message under load and faults', () => {
     for (const words of [
@@ -45,7 +48,7 @@ describe("the playground's displays", () => {
       'quorum register handoff=off',
       'crdt inventory',
     ])
-      it(words, () => {
+      itLongUnless(inCi.test(words))(words, () => {
         const playground = start(words);
         const topics = new Set<string>();
         underFaults(playground, () => {

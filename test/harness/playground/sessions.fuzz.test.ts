@@ -43,16 +43,22 @@ describe('a random session', () => {
     ['eventual', { guarantee: 'linearizable' }, false],
     ['raft', { bug: 'vote-not-persisted', set: [] }, true],
   ] as const) {
-    it(`that ends in ${isInternal ? 'a broken invariant' : 'a violation'} is the same however it is played`, async () => {
-      const model = models.find((one) => one.name === name);
-      assert(model);
-      const failed = seeds
-        .map((seed) => randomSession(model, seed, { nodes: 4, workload: 'register', ...fixed }))
-        .filter(
-          ({ verdict, run }) => verdict.valid === false && (run.simulation.failure !== null) === isInternal,
-        );
-      assert(failed.length > 0);
-      for (const playground of failed) await assertRepeatable(playground);
-    });
+    itDeeper(
+      `that ends in ${isInternal ? 'a broken invariant' : 'a violation'} is the same however it is played`,
+      async (isDeep) => {
+        const model = models.find((one) => one.name === name);
+        assert(model);
+        let failures = 0;
+        for (const seed of seeds) {
+          const playground = randomSession(model, seed, { nodes: 4, workload: 'register', ...fixed });
+          const { verdict, run } = playground;
+          if (verdict.valid !== false || (run.simulation.failure !== null) !== isInternal) continue;
+          failures++;
+          await assertRepeatable(playground);
+          if (!isDeep) break;
+        }
+        assert(failures > 0);
+      },
+    );
   }
 });

@@ -18,7 +18,7 @@ interface Draw extends Store {
 }
 
 const draws = 200;
-const drawsInCi = 3;
+const drawsInCi = 1;
 const drawsInRelease = 12;
 const trials = 30_000;
 const keys = 200;

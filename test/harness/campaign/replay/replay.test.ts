@@ -76,11 +76,11 @@ describe('a replay whose scenario passes', function () {
   it('runs the original seed under its schedule, even if that file is gone', async () => {
     const schedule = join(out(), 'schedule.json');
     writeFileSync(schedule, JSON.stringify([{ fault: 'restart-all', atMs: 600, durationMs: 100 }]));
-    const campaign = { ...oneSeed, model: 'crdt', bug: 'counter-not-durable', schedule };
+    const campaign = { ...oneSeed, model: 'crdt', bug: 'counter-not-durable', schedule, shrink: false };
     const replay = (await simulate({ ...campaign, store: true, out: out() })).failures[0]!.folder!;
     rmSync(schedule);
     edit(replay, (stored) => ({ ...stored, scenario: { ...stored.scenario, schedule: [] } }));
-    const result = await simulate({ replay, out: out() });
+    const result = await simulate({ replay, shrink: false, out: out() });
     assert.deepEqual(triedIn(result), ['scenario: 1', 'timings: 21', 'seed: states-inflate']);
     const historyIn = (folder: string): string => readFileSync(join(folder, 'history.jsonl'), 'utf8');
     assert.equal(historyIn(result.failures[0]!.folder!), historyIn(replay));

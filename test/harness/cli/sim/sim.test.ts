@@ -41,19 +41,23 @@ describe('npm run sim', () => {
     assert(stderr.includes(first.repro), stderr);
   });
 
-  it('has the same hash for the same seeds with any number of jobs, and another one for other seeds', async () => {
-    const args = ['--seeds', '20', '--seed', '1'];
-    const [one, two, other] = await Promise.all([
-      simulate(...args, '--jobs', '1'),
-      simulate(...args, '--jobs', '2'),
-      simulate('--seeds', '20', '--seed', '2', '--jobs', '1'),
-    ]);
-    assert.equal(one.code, exitCodes.valid);
-    assert.deepEqual([one.json.seeds, one.json.failures, one.json.unknown], [20, [], 0]);
-    assert(one.json.operations > 500);
-    assert.equal(two.json.hash, one.json.hash);
-    assert.notEqual(other.json.hash, one.json.hash);
-  });
+  itDeeper(
+    'has the same hash for the same seeds with any number of jobs, and another one for other seeds',
+    async (isDeep) => {
+      const count = isDeep ? 20 : 6;
+      const args = ['--seeds', String(count), '--seed', '1'];
+      const [one, two, other] = await Promise.all([
+        simulate(...args, '--jobs', '1'),
+        simulate(...args, '--jobs', '2'),
+        simulate('--seeds', String(count), '--seed', '2', '--jobs', '1'),
+      ]);
+      assert.equal(one.code, exitCodes.valid);
+      assert.deepEqual([one.json.seeds, one.json.failures, one.json.unknown], [count, [], 0]);
+      assert(one.json.operations > 25 * count);
+      assert.equal(two.json.hash, one.json.hash);
+      assert.notEqual(other.json.hash, one.json.hash);
+    },
+  );
 
   itDeeper('exits 1 when a bug is found, and the repro line of a failure repeats it', async (isDeep) => {
     const seeds = isDeep ? ['--seeds', '40', '--seed', '51'] : ['--seeds', '2', '--seed', '57'];

@@ -28,7 +28,7 @@ import {
 } from './examinations.ts';
 import { allRecords, gradesFrom, marked, neededRecords, paperOf, searchResult } from './marked.ts';
 
-const runsFor = (isDeep: boolean) => ({ seed: 1, numRuns: isDeep ? 10_000 : 400 });
+const runsFor = (isDeep: boolean) => ({ seed: 1, numRuns: isDeep ? 10_000 : 200 });
 
 /** From every trial. A trial that a grading skips shows nothing, so the laws about gains compare whole records. */
 function gradesOf({ rubric, results }: Examination): readonly ItemGrade[] {

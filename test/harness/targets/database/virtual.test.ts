@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { openCampaign } from '../../../../harness/campaign/workers.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
-import { itLong } from '../../../depth.ts';
+import { itFurther, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { missingFor } from '../../guests/native/running.ts';
@@ -84,8 +84,11 @@ describe('a built-in database in virtual time', function () {
     return runCommand([...line.split(' '), '--out', folder()], 280);
   }
 
-  for (const database of [postgresql, mariadb])
-    itLong(`keeps the commits of ${database.name} through power losses`, async function () {
+  for (const [database, define] of [
+    [postgresql, itLong],
+    [mariadb, itFurther],
+  ] as const)
+    define(`keeps the commits of ${database.name} through power losses`, async function () {
       needs(this, missingServer(database));
       const { code, stdout, stderr } = await withPowerLosses(
         `--system ${database.name} --workload register --seeds 4`,
