@@ -29,8 +29,16 @@ import type { Outcome, Unit } from './unit.ts';
 
 const limitSeconds = 900;
 
-/** The mean duration of a grading beside another, by unit or model. */
-const gradingSeconds: Readonly<Record<string, number>> = {};
+/** The mean duration of a grading in each unit, estimated from its CPU time. */
+const gradingSeconds: Readonly<Record<string, number>> = {
+  election: 50,
+  'g-counter': 22,
+  'read-write-quorums': 34,
+  'storage-node': 28,
+  'vector-clocks': 28,
+};
+/** The same for the catalogue, which needs no real processes. */
+const catalogueSeconds = 25;
 
 interface Grading {
   /** A unit, or a model of the catalogue. */
@@ -45,7 +53,7 @@ function unitOf(grading: Grading): Unit {
   const name = `marks: ${group} ${grading.name}`;
   return {
     name,
-    seconds: gradingSeconds[group] ?? 30,
+    seconds: gradingSeconds[group] ?? catalogueSeconds,
     cores: 1,
     lacking: () => missingFor(group),
     run: async () => outcomeOf(name, await graded(grading), grading),

@@ -23,7 +23,8 @@
     en: acknowledges a write before it is replicated
     es: confirma una escritura antes de replicarla
   must: [keeps]
-  may: [takes-over, steps-down]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: 'changed.wait_for(lambda: node.committed >= length, 1)'
       with: 'True'
@@ -51,7 +52,8 @@
     en: saves its log, but does not read it at a restart
     es: guarda su log, pero no lo lee al reiniciarse
   must: [keeps]
-  may: [catches-up]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: self.term, self.voted_for, self.log = json.load(file)
       with: self.term, self.voted_for, _ = json.load(file)
@@ -61,7 +63,8 @@
     en: ignores later terms while it leads
     es: ignora los términos posteriores mientras es líder
   must: [steps-down]
-  may: [keeps, takes-over]
+  mark: 55
+  loses: { keeps: 25, steps-down: 20 }
   edits:
     - replace: 'if term > self.term:'
       with: 'if term > self.term and self.role != "leader":'
@@ -71,7 +74,8 @@
     en: sends missed entries only while a write is waiting
     es: envía las entradas perdidas solo mientras hay una escritura en espera
   must: [catches-up]
-  may: [keeps]
+  mark: 90
+  loses: { catches-up: 10 }
   edits:
     - replace: entries=node.log[start:],
       with: entries=node.log[start:] if node.committed < len(node.log) else [],
@@ -120,7 +124,8 @@
     en: has a proxy that reads only from one follower
     es: tiene un proxy que lee de un solo seguidor
   must: [available, catches-up]
-  may: [takes-over, keeps, steps-down]
+  mark: 25
+  loses: { available: 8, takes-over: 32, keeps: 25, catches-up: 10 }
   edits:
     - replace: '[*self.followers(), self.leader]'
       with: self.followers()[:1]
@@ -139,7 +144,8 @@
     en: has a proxy that waits a minute for a write
     es: tiene un proxy que espera un minuto por una escritura
   must: [takes-over]
-  may: [available, keeps]
+  mark: 68
+  loses: { takes-over: 32 }
   edits:
     - replace: timeout=1.5
       with: timeout=60
@@ -149,7 +155,8 @@
     en: starts an election only after 15 to 20 s
     es: inicia una elección solo tras 15 a 20 s
   must: [takes-over, steps-down]
-  may: [available]
+  mark: 48
+  loses: { takes-over: 32, steps-down: 20 }
   edits:
     - replace: '(1.5, 3)'
       with: '(15, 20)'
@@ -159,7 +166,8 @@
     en: holds no second election
     es: no celebra una segunda elección
   must: [takes-over]
-  may: [available, steps-down, keeps, catches-up]
+  mark: 23
+  loses: { takes-over: 32, keeps: 25, steps-down: 20 }
   edits:
     - replace: "if node.role != \"leader\":\n                    node.campaign()"
       with: "if node.role != \"leader\" and node.term_at(len(node.log)) < 2:\n                    node.campaign()"
@@ -178,7 +186,8 @@
     en: acknowledges a write when its wait for a majority runs out
     es: confirma una escritura cuando se agota su espera por una mayoría
   must: [keeps]
-  may: [steps-down]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: 'not is_committed or '
       with: ''
@@ -215,7 +224,8 @@
     en: compares only the lengths of the logs in an election
     es: compara solo la longitud de los logs en una elección
   must: [keeps]
-  may: [steps-down]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: '(request.last_term, request.length) >= (node.term_at(len(node.log)), len(node.log))'
       with: request.length >= len(node.log)
@@ -234,7 +244,8 @@
     en: keeps entries that conflict with those of the leader
     es: conserva las entradas que contradicen las del líder
   must: [keeps]
-  may: [steps-down, takes-over]
+  mark: 55
+  loses: { keeps: 25, steps-down: 20 }
   edits:
     - replace: node.log[request.start:] = entries
       with: node.log += entries[len(node.log) - request.start:]
@@ -253,7 +264,8 @@
     en: accepts entries from a leader of an earlier term
     es: acepta entradas de un líder de un término anterior
   must: [keeps]
-  may: [steps-down]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: 'if request.term != node.term:'
       with: 'if False:'
@@ -263,7 +275,8 @@
     en: makes node 1 the leader whenever it starts
     es: hace líder al nodo 1 cada vez que arranca
   must: [keeps]
-  may: [takes-over, catches-up]
+  mark: 65
+  loses: { keeps: 25, catches-up: 10 }
   edits:
     - replace: '        elif args.id == 1:'
       with: '        if args.id == 1:'
@@ -273,7 +286,8 @@
     en: sends a node that is behind one entry with each heartbeat
     es: envía a un nodo atrasado una sola entrada con cada heartbeat
   must: [catches-up]
-  may: [keeps, takes-over]
+  mark: 68
+  loses: { takes-over: 22, catches-up: 10 }
   edits:
     - replace: entries=node.log[start:],
       with: entries=node.log[start:start + 1],

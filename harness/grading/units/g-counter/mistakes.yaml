@@ -96,7 +96,8 @@
     en: holds its lock while it waits long for a silent node
     es: retiene su cerrojo mientras espera mucho a un nodo que calla
   must: [sum]
-  may: [catches-up]
+  mark: 32
+  loses: { sum: 40, catches-up: 28 }
   edits:
     - replace: |-
         snapshot = list(counts)
@@ -119,7 +120,8 @@
     en: sends what it has counted since the last response, which the receiver adds
     es: envía lo que ha contado desde la última respuesta, y el receptor lo suma
   must: [once]
-  may: [sum]
+  mark: 36
+  loses: { sum: 40, once: 24 }
   edits:
     - replace: lock = threading.Lock()
       with: |-

@@ -3,6 +3,8 @@
     en: counts the leader as one of the confirmations
     es: cuenta al líder como una de las confirmaciones
   must: [minimum]
+  mark: 64
+  loses: { minimum: 36 }
   edits:
     - replace: confirmations < MINIMUM
       with: 1 + confirmations < MINIMUM
@@ -55,7 +57,8 @@
     en: empties its log when it starts
     es: vacía su log al arrancar
   must: [durable]
-  may: [catches-up]
+  mark: 60
+  loses: { durable: 12, catches-up: 28 }
   edits:
     - replace: '"a+b"'
       with: '"w+b"'
@@ -74,7 +77,8 @@
     en: serves /leer from memory, and leaves its log in a buffer
     es: atiende /leer desde la memoria y deja su log en un búfer
   must: [durable]
-  may: [catches-up, minimum]
+  mark: 60
+  loses: { durable: 12, catches-up: 28 }
   edits:
     - replace: "    with open(ARCHIVO_LOG, \"a\") as file:\n        file.write(json.dumps(entry) + \"\\n\")\n        file.flush()\n        os.fsync(file.fileno())\n"
       with: "    file.write(json.dumps(entry) + \"\\n\")\n"
@@ -117,7 +121,8 @@
     en: has followers that confirm first, and log a moment later
     es: tiene seguidores que confirman primero y registran poco después
   must: [minimum]
-  may: [catches-up]
+  mark: 36
+  loses: { minimum: 36, catches-up: 28 }
   edits:
     - replace: "            append(entry)\n"
       with: "            log.append(entry)\n            threading.Timer(0.3, save, [entry]).start()\n"
@@ -167,7 +172,8 @@
     en: counts only the first follower
     es: cuenta solo al primer seguidor
   must: [available]
-  may: [catches-up]
+  mark: 56
+  loses: { available: 16, catches-up: 28 }
   edits:
     - replace: sum(pool.map(
       with: next(pool.map(
@@ -177,7 +183,8 @@
     en: waits ten seconds for a follower
     es: espera diez segundos a un seguidor
   must: [available]
-  may: [catches-up]
+  mark: 84
+  loses: { available: 16 }
   edits:
     - replace: '"entries": entries})'
       with: '"entries": entries}, timeout=10)'
@@ -187,7 +194,8 @@
     en: empties the log of a follower when it starts
     es: vacía el log de un seguidor al arrancar
   must: [durable]
-  may: [minimum, catches-up]
+  mark: 64
+  loses: { minimum: 24, durable: 12 }
   edits:
     - replace: '"a+b"'
       with: '"a+b" if ES_LIDER else "w+b"'
@@ -197,7 +205,8 @@
     en: keeps its file, but numbers its writes from the start after a restart
     es: conserva su archivo, pero tras un reinicio numera las escrituras desde el principio
   must: [catches-up]
-  may: [minimum]
+  mark: 64
+  loses: { minimum: 8, catches-up: 28 }
   edits:
     - replace: log = load()
       with: log = [] if ES_LIDER else load()
@@ -238,7 +247,8 @@
     en: logs the missed writes from the newest to the oldest
     es: registra las escrituras perdidas de la más nueva a la más antigua
   must: [catches-up]
-  may: [minimum]
+  mark: 36
+  loses: { minimum: 36, catches-up: 28 }
   edits:
     - replace: request.body["entries"][known:]
       with: reversed(request.body["entries"][known:])
@@ -248,7 +258,8 @@
     en: logs a write again when its message arrives late
     es: vuelve a registrar una escritura cuando su mensaje llega tarde
   must: [catches-up]
-  may: [minimum]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: request.body["entries"][known:]
       with: request.body["entries"]

@@ -13,6 +13,8 @@
     en: passes every request on to the first node
     es: reenvía cada solicitud al primer nodo
   must: [alone, agrees, keeps, conflicts, clocks]
+  mark: 8
+  loses: { alone: 12, agrees: 20, keeps: 24, conflicts: 20, clocks: 16 }
   skips: subject
   edits:
     - replace: web.every(2, sync_with, peer)
@@ -154,6 +156,8 @@
     en: ignores the clock that a client sends
     es: ignora el reloj que envía un cliente
   must: [keeps]
+  mark: 76
+  loses: { keeps: 24 }
   edits:
     - replace: merged(stored, request.body.get("vector_clock", {}))
       with: dict(stored)
@@ -163,6 +167,8 @@
     en: lets a client's outdated counts replace the stored ones
     es: deja que las cuentas antiguas de un cliente reemplacen a las guardadas
   must: [keeps]
+  mark: 76
+  loses: { keeps: 24 }
   edits:
     - replace: merged(stored, request.body.get("vector_clock", {}))
       with: '{**stored, **request.body.get("vector_clock", {})}'

@@ -10,9 +10,16 @@ import { catalogueMarks } from '../catalogue/marks.ts';
 export type Expectation = Pick<UnitProgram, 'name' | 'losses' | 'measured'>;
 
 const starterMarks: Readonly<Record<string, MeasuredMark>> = {
+  'g-counter': { mark: 8, loses: { sum: 40, once: 24, 'catches-up': 28 } },
+  'vector-clocks': { mark: 8, loses: { alone: 12, agrees: 20, keeps: 24, conflicts: 20, clocks: 16 } },
   'read-write-quorums': {
     mark: 8,
     loses: { majority: 24, reads: 28, available: 16, repair: 8, levels: 8, handoff: 8 },
+  },
+  'storage-node': { mark: 20, loses: { minimum: 36, available: 16, 'catches-up': 28 } },
+  election: {
+    mark: 5,
+    loses: { available: 8, 'takes-over': 32, keeps: 25, 'steps-down': 20, 'catches-up': 10 },
   },
 };
 

@@ -19,10 +19,15 @@ export function writeHandIn(unit: string, { sources }: UnitProgram, parent: stri
   return { folder, rubric };
 }
 
-/** All promises in a search of this many runs, after only the first item's test. The second run has sizes. */
+/** With a search of this many runs. The second run has sizes. */
+export function withRuns(rubric: Rubric, runs: number): Rubric {
+  return { ...rubric, conditions: { ...rubric.conditions, runs } };
+}
+
+/** All promises, after only the first item's test. */
 export function onlySearch(rubric: Rubric, runs: number): Rubric {
   const items = rubric.items.map((item) => ({ ...item, tests: rubric.items[0]!.tests! }));
-  return { ...rubric, runtime: 'sim', conditions: { ...rubric.conditions, runs }, items };
+  return { ...withRuns(rubric, runs), runtime: 'sim', items };
 }
 
 function modulesOf(unit: string): readonly string[] {

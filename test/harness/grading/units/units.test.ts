@@ -1,36 +1,32 @@
-/** Grades a sample of the units' programs. test/long/marks.ts grades all of them. */
+/** Runs a sample of the units' programs. test/long/marks.ts grades all of them. */
 import assert from 'node:assert/strict';
 import type { Rubric, SubmissionGrade } from '../../../../harness/contract/grading.ts';
 import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
 import { measuredMarkOf } from '../../../../harness/grading/calibration/measuredMark.ts';
 import type { UnitProgram } from '../../../../harness/grading/catalogue/unitPrograms.ts';
 import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
-import { unitNames } from '../../../../harness/grading/units/index.ts';
 import { withTemporaryFolder } from '../../../../harness/runtime/temporaryFolder.ts';
 import { needs } from '../../../programs.ts';
 import { programsOf } from '../calibration/knownMistakes.ts';
-import { missingFor, onlySearch, pathFor, writeHandIn } from './handIn.ts';
+import { failureIn } from '../simulation/failureIn.ts';
+import { missingFor, onlySearch, pathFor, withRuns, writeHandIn } from './handIn.ts';
 
-/** A mistake that loses one item also shows that the solution earns the others. */
-const wholeSample: Readonly<Record<string, string>> = { 'storage-node': 'counts-itself' };
+/** Each test belongs to the item that its mistake contradicts. */
+const sample: readonly (readonly [unit: string, mistake: string, test: string])[] = [
+  ['g-counter', 'sends-once', 'increments-arrive-in-time'],
+  ['vector-clocks', 'scalar-clock', 'clocks-compare'],
+  ['read-write-quorums', 'needs-all', 'serves-without-each-node'],
+  ['election', 'only-leader-reads', 'restarts-behind'],
+];
 
-/** For each other unit, a mistake that is graded on its own item only. */
-const itemSample: Readonly<Record<string, string>> = {
-  'g-counter': 'sends-once',
-  'vector-clocks': 'scalar-clock',
-  'read-write-quorums': 'needs-all',
-  election: 'only-leader-reads',
-};
-
-function onlyItem(rubric: Rubric, id: string): Rubric {
-  const { requires: _, promises: __, ...item } = rubric.items.find((each) => each.id === id)!;
-  return { ...rubric, runtime: 'sim', items: [item] };
+function programOf(unit: string, name: string): UnitProgram {
+  return programsOf(unit, loadRubric(unit)).find((program) => program.name === name)!;
 }
 
 function gradeInHandout(
   unit: string,
   program: UnitProgram,
-  edit = (rubric: Rubric) => rubric,
+  edit: (rubric: Rubric) => Rubric,
 ): Promise<SubmissionGrade> {
   return withTemporaryFolder('ordeal-unit-', async (out) => {
     const { folder, rubric } = writeHandIn(unit, program, out);
@@ -39,45 +35,51 @@ function gradeInHandout(
   });
 }
 
-for (const unit of unitNames)
-  describe(`the unit ${unit}`, () => {
-    const programs = programsOf(unit, loadRubric(unit));
-    const named = (name: string | undefined) => programs.find((program) => program.name === name)!;
+function searchOutcomeIn({ items }: SubmissionGrade): string | undefined {
+  return items.flatMap(({ trials }) => trials).find(({ name }) => name === 'search')?.outcome;
+}
 
-    const path = process.env['PATH'];
-    beforeEach(function () {
-      needs(this, missingFor(unit));
-      process.env['PATH'] = pathFor(unit);
-    });
-    afterEach(() => {
-      process.env['PATH'] = path;
-    });
+function reasonsIn({ items }: SubmissionGrade): string {
+  return JSON.stringify(items.map(({ why }) => why));
+}
 
-    it('has a solution that keeps its promises in generated runs', async () => {
-      const { score, items } = await gradeInHandout(unit, named('solution'), (rubric) =>
-        onlySearch(rubric, 2),
-      );
-      const search = items.flatMap(({ trials }) => trials).find(({ name }) => name === 'search');
-      assert.deepEqual([score, search?.outcome], [100, 'held'], JSON.stringify(search));
-    });
-
-    if (unit in wholeSample)
-      it(`${wholeSample[unit]}: gets its mark`, async () => {
-        const mistake = named(wholeSample[unit]);
-        const graded = await gradeInHandout(unit, mistake);
-        assert.deepEqual(
-          measuredMarkOf(graded),
-          mistake.measured,
-          JSON.stringify(graded.items.map(({ why }) => why)),
-        );
-        assert.equal(graded.needsPerson, false);
-      });
-    else
-      it(`${itemSample[unit]}: fails its own item`, async () => {
-        const mistake = named(itemSample[unit]);
-        const { items } = await gradeInHandout(unit, mistake, (rubric) =>
-          onlyItem(rubric, mistake.losses!.must[0]!),
-        );
-        assert.equal(items[0]!.status, 'failed');
-      });
+describe("the units' programs", () => {
+  const path = process.env['PATH'];
+  afterEach(() => {
+    process.env['PATH'] = path;
   });
+
+  function usePythonFor(unit: string, context: Mocha.Context): void {
+    needs(context, missingFor(unit));
+    process.env['PATH'] = pathFor(unit);
+  }
+
+  // A mistake that loses one item also shows that the solution earns the others.
+  it('storage-node: counts-itself gets its mark from all tests and two generated runs', async function () {
+    usePythonFor('storage-node', this);
+    const mistake = programOf('storage-node', 'counts-itself');
+    const graded = await gradeInHandout('storage-node', mistake, (rubric) => withRuns(rubric, 2));
+    assert.deepEqual(measuredMarkOf(graded), mistake.measured, reasonsIn(graded));
+    assert.deepEqual([graded.needsPerson, searchOutcomeIn(graded)], [false, 'held']);
+  });
+
+  for (const [unit, name, test] of sample) {
+    it(`${unit}: the solution keeps its promises in a generated run`, async function () {
+      usePythonFor(unit, this);
+      const graded = await gradeInHandout(unit, programOf(unit, 'solution'), (rubric) =>
+        onlySearch(rubric, 1),
+      );
+      assert.deepEqual([graded.score, searchOutcomeIn(graded)], [100, 'held'], reasonsIn(graded));
+    });
+
+    it(`${unit}: ${name} fails a test of its own item`, async function () {
+      usePythonFor(unit, this);
+      const mistake = programOf(unit, name);
+      await withTemporaryFolder('ordeal-unit-', async (out) => {
+        const { folder, rubric } = writeHandIn(unit, mistake, out);
+        assert(rubric.items.find(({ id }) => id === mistake.losses!.must[0])!.tests!.includes(test));
+        assert.equal(await failureIn(folder, test), 'expectations');
+      });
+    });
+  }
+});
