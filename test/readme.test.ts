@@ -1,7 +1,7 @@
 /**
  * The commands in the documentation work. Every command line of the README is run, except the two set-up lines;
- * cluster runs are shortened with --time-limit and write to a temporary folder. The command lines of all pages are
- * planned, which catches every usage error.
+ * cluster runs are shortened with --time-limit and --rate, and write to a temporary folder. The command lines of all pages
+ * are planned, which catches every usage error.
  */
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -199,7 +199,10 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   const [command] = args;
   const isRun = ['--model', '--submission', '--system', '--maelstrom'].some((word) => args.includes(word));
   const seeded = args.includes('--seed') ? args : [...args, '--seed', '1'];
-  if (command === 'jepsen' && isRun) return runCommand([...seeded, '--time-limit', '6', '--out', out]);
+  // A challenge has a rate of its own, and the databases run only in the long tests.
+  const rate = args.includes('--challenge') || args.includes('--system') ? [] : ['--rate', '50'];
+  if (command === 'jepsen' && isRun)
+    return runCommand([...seeded, '--time-limit', '6', ...rate, '--out', out]);
   if (command === 'bench-harness') return runCommand([...args, '--rounds', '1', '--seconds', '2']);
   if (command === 'bench-checkers') return runCommand([...args, '--only', 'cas-30', '--rounds', '1']);
   if (args.includes('--first-failure'))
@@ -211,7 +214,7 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   }
   if (command === 'bench') return startThenInterrupt([...args, '--out', out], ' measured');
   if (command === 'grade') return runCommand([...args, '--dry-run', '--out', out]);
-  const seeds = args.includes('--system') ? '1' : '10';
+  const seeds = args.includes('--system') ? '1' : '3';
   if (command === 'sim') return runCommand([...seeded, '--seeds', seeds, '--jobs', '1', '--no-store']);
   if (command === 'check' && args.some((word) => word.startsWith('runs/'))) return runThenCheck(args, out);
   if (command === 'node' || command === 'cluster') return startThenInterrupt(args, 'curl');

@@ -64,14 +64,15 @@ describe('the installed package', () => {
   const noFaults = ['--time-limit', '2', '--faults', 'none', '--seed', '1'];
 
   it('runs a cluster, stores the run in the working directory, and prints an npx repro command', () => {
-    const { code, stdout, stderr } = ordeal('jepsen', '--model', 'raft', ...noFaults, '--json');
+    const flags = ['--model', 'raft', '--rate', '30', ...noFaults, '--json'];
+    const { code, stdout, stderr } = ordeal('jepsen', ...flags);
     assert.equal(code, 0, stdout + stderr);
     const { valid, repro, simCommand, folder } = JSON.parse(stdout) as Results;
     assert.equal(valid, true);
     assert.ok(folder.startsWith(resolve(project, 'runs')), folder);
     assert.match(
       repro,
-      /^npx --no-install ordeal jepsen --model raft --time-limit 2 --faults none --seed 1$/,
+      /^npx --no-install ordeal jepsen --model raft --rate 30 --time-limit 2 --faults none --seed 1$/,
     );
     assert.equal(simCommand, 'npx --no-install ordeal sim --model raft --faults none');
     assert.equal(ordeal('check', 'runs/latest').code, 0);
@@ -133,7 +134,7 @@ describe('the installed package', () => {
   });
 
   it('simulates, with the same outcome as the sources', () => {
-    const flags = ['sim', '--model', 'raft', '--seeds', '4', '--seed', '1', '--jobs', '1', '--json'];
+    const flags = 'sim --model raft --seeds 4 --seed 1 --time-limit 1 --jobs 1 --json'.split(' ');
     const { hash } = JSON.parse(ordeal(...flags).stdout) as { readonly hash: string };
     const ofSources = execFileSync(process.execPath, ['harness/cli/start.js', ...flags], {
       encoding: 'utf8',

@@ -15,7 +15,7 @@ import { BackgroundRequests } from '../../../harness/run/backgroundRequests.ts';
 import { ProgressCheck } from '../../../harness/run/progress/progressCheck.ts';
 import { timingsDefault } from '../../../harness/run/runnerOptions.ts';
 import { RuntimePort } from '../../../harness/run/runtimePort.ts';
-import { itFurther, itLong } from '../../depth.ts';
+import { itFurther, itLong, itLongUnless } from '../../depth.ts';
 
 const folder = 'test/harness/campaign/snapshots';
 
@@ -70,7 +70,7 @@ describe('one Raft', function () {
         assert(history.some(({ f }) => f === roundEvents.leader));
       });
 
-      it('stalls if it stops electing leaders', async () => {
+      itLongUnless(name !== 'system definition')('stalls if it stops electing leaders', async () => {
         const { trial } = await afterTwoFailovers(optionsWith('two-terms'));
         assert.equal(trial.kind, 'stall');
       });
