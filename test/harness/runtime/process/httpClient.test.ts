@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { createServer, type Server, type Socket } from 'node:net';
+import { mock } from 'node:test';
 import { Contexts } from '../../../../harness/client/contexts.ts';
 import { resultOf, toWire } from '../../../../harness/client/profile.ts';
 import type { ApiProfile } from '../../../../harness/contract/apiProfile.ts';
@@ -35,6 +36,7 @@ describe('the HTTP client', () => {
   });
   afterEach(() => {
     client.close();
+    mock.restoreAll();
     server.close();
     for (const socket of sockets) socket.destroy();
     sockets.clear();
@@ -112,10 +114,16 @@ describe('the HTTP client', () => {
   });
 
   it('loses no request to a node that silently closes after each response', async () => {
+    const closeMs = 5;
     onRequest = (_, socket) => {
       socket.write(silentOk);
-      setTimeout(() => socket.end(), 5);
+      setTimeout(() => socket.end(), closeMs);
     };
+    // Timers that should fire after the server's are put off. After a stall of this process, they would fire together with it.
+    const schedule = setTimeout;
+    mock.method(globalThis, 'setTimeout', (run: () => void, ms: number) =>
+      schedule(run, ms > closeMs ? 60_000 : ms),
+    );
     for (let count = 0; count < 20; count++) {
       const outcomes = await Promise.all([send(), send(), send()]);
       assert.deepEqual(new Set(outcomes.map(({ kind }) => kind)), new Set(['answer']));
