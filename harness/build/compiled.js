@@ -41,7 +41,7 @@ export function compiled({ entries, folders, format = 'esm', root = projectRoot,
       entryPoints: [...entries],
       outdir,
       outbase: '.',
-      // Modules shared by several entries are emitted once. The library must stay one file, which importHooks.js keeps from tsx.
+      // Modules shared by several entries are emitted once.
       splitting: format === 'esm' && entries.length > 1,
       ...(format === 'esm' ? { packages: 'external', alias: {} } : { external: externalPackages }),
       // Stack traces point to the sources.

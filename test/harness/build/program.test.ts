@@ -99,6 +99,17 @@ void (async (): Promise<void> => {
     assert.equal(await inodeAfterTask(), await inodeAfterTask());
   });
 
+  it('gives its exports as a library, and keeps bytecode for each set of V8 flags', async () => {
+    const library = join(temporary(), 'library.cjs');
+    writeFileSync(library, "module.exports = { word: 'hi' };");
+    const script = `import { loadLibrary } from '${runner}'; console.log(loadLibrary(${JSON.stringify(library)}).word);`;
+    for (const flags of [[], ['--max-lazy'], []]) {
+      const all = [...flags, '--input-type=module', '--eval', script];
+      assert.equal((await promisify(execFile)(process.execPath, all)).stdout, 'hi\n');
+    }
+    assert.equal(readdirSync(temporary()).filter((name) => name.endsWith('.code')).length, 2);
+  });
+
   it('maps stack traces to the sources', async () => {
     const root = temporary();
     const program = await programIn(root);
