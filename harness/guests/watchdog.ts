@@ -58,7 +58,7 @@ export class Watchdog {
     });
     this.shared[6] = guestLimits.stepCpuMs;
     const workerData = { shared: this.shared, limits: guestLimits, descriptor };
-    new Worker(projectFile('harness/guests/watchdogThread.js'), { workerData, execArgv: [] }).unref();
+    new Worker(projectFile('harness/guests/watchdogThread.cjs'), { workerData, execArgv: [] }).unref();
   }
 
   startRun(stepCpuMs: number = guestLimits.stepCpuMs): void {

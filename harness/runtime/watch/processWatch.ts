@@ -1,6 +1,6 @@
 /**
  * Ends this process when its parent has died, or when a user's hook blocks the event loop past its deadline. No timer
- * or event handler runs in a blocked process, so a second thread watches (watchThread.js). The main thread only
+ * or event handler runs in a blocked process, so a second thread watches (watchThread.cjs). The main thread only
  * stores the number of the running hook in shared memory, which is cheap enough for every step of a spec.
  */
 import { closeSync, writeSync } from 'node:fs';
@@ -56,7 +56,7 @@ function tell(message: ToThread): void {
   if (thread === undefined) {
     const workerData: ThreadData = { shared, slots };
     // Without our flags and NODE_OPTIONS, the thread loads no preloaded modules.
-    thread = new Worker(projectFile('harness/runtime/watch/watchThread.js'), {
+    thread = new Worker(projectFile('harness/runtime/watch/watchThread.cjs'), {
       workerData,
       execArgv: [],
       env: {},

@@ -1,10 +1,10 @@
-/** The thread of watchdog.ts. It is plain JavaScript so that it starts without being compiled. */
-import { writeSync } from 'node:fs';
-import { workerData } from 'node:worker_threads';
+/** The thread of watchdog.ts. It is plain CommonJS, which starts fastest. */
+const { writeSync } = require('node:fs');
+const threads = require('node:worker_threads');
 
 /** @type {{ shared: Int32Array, limits: typeof import('./watchdog.ts').guestLimits, descriptor: number }} */
 // oxlint-disable-next-line typescript/no-unsafe-assignment -- The comment above gives its type.
-const { shared, limits, descriptor } = workerData;
+const { shared, limits, descriptor } = threads.workerData;
 const intervalMs = 50;
 const placeMs = 5000;
 

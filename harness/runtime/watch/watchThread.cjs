@@ -1,13 +1,12 @@
-/** The thread of processWatch.ts. It is plain JavaScript so that it starts without being compiled. */
-import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeSync } from 'node:fs';
-import { parentPort, workerData } from 'node:worker_threads';
+/** The thread of processWatch.ts. Every worker starts it, so it is plain CommonJS, and loads few of Node's modules. */
+const { readdirSync, readFileSync, writeSync } = require('node:fs');
+const threads = require('node:worker_threads');
 
 /** @typedef {import('./processWatch.ts').WatchedHook} WatchedHook */
 
 /** @type {import('./processWatch.ts').ThreadData} */
 // oxlint-disable-next-line typescript/no-unsafe-assignment -- The comment above gives its type.
-const { shared, slots } = workerData;
+const { shared, slots } = threads.workerData;
 const intervalMs = 100;
 /** How long a hook blocks before Ctrl-C stops waiting for it. */
 const ctrlCAfterMs = 2_000;
@@ -21,7 +20,7 @@ const hooks = new Map();
 /** @type {number | undefined} */
 let parent;
 
-parentPort?.on('message', (/** @type {import('./processWatch.ts').ToThread} */ message) => {
+threads.parentPort?.on('message', (/** @type {import('./processWatch.ts').ToThread} */ message) => {
   if (message.kind === 'parent') parent = message.pid;
   else hooks.set(message.hook, message);
 });
@@ -128,6 +127,7 @@ function descendantsInGroup() {
 }
 
 function processes() {
+  const { spawnSync } = require('node:child_process');
   const table =
     process.platform === 'linux'
       ? readdirSync('/proc')
