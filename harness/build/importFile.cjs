@@ -17,6 +17,9 @@ let hasHooks = false;
  * @returns {Promise<() => Promise<unknown>>}
  */
 exports.prepareImport = async (file, library) => {
+  const importFile = () => import(pathToFileURL(file).href);
+  // Before Node 22, hooks run in a thread of their own, which takes longer to start than most files take to load.
+  if (isSelfContained(file)) return importFile;
   // Starting tsx takes several times as long as importing JavaScript.
   if (!hasTsx && reachesTypeScript(file)) {
     (await import('tsx/esm/api').catch(explainMissing)).register();
@@ -26,8 +29,18 @@ exports.prepareImport = async (file, library) => {
   }
   if (!hasHooks) await registerHooks(pathToFileURL(library).href);
   hasHooks = true;
-  return () => import(pathToFileURL(file).href);
+  return importFile;
 };
+
+/**
+ * Whether the file is JavaScript that surely loads only Node's own modules. Any other mention of loading counts against it.
+ * @param {string} file
+ */
+function isSelfContained(file) {
+  if (!/\.[cm]?js$/.test(file) || !statSync(file).isFile()) return false;
+  const rest = readFileSync(file, 'utf8').replaceAll(/^import [^'"]*['"]node:[\w/]+['"]/gm, '');
+  return !/import|require|from\s*['"/]/i.test(rest);
+}
 
 const filesReadMax = 200;
 

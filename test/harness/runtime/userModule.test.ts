@@ -15,7 +15,7 @@ describe('importUserModule', () => {
   };
 
   // JavaScript before TypeScript is the harder order, since the import hooks are then registered twice.
-  before(() => importUserModule(write('first.mjs', 'export default 1;')));
+  before(() => importUserModule(write('first.mjs', "import 'ordeal';")));
 
   it('loads TypeScript with top-level await and imports, in a folder without package.json or node_modules', async () => {
     write('two.ts', 'export const two: number = 2;');
