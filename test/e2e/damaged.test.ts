@@ -7,6 +7,7 @@ import { simulate } from '../../harness/campaign/simulate.ts';
 import { campaignJson } from '../../harness/cli/sim/summary.ts';
 import { runTest } from '../../harness/engine/runTest.ts';
 import { grade } from '../../harness/grading/grade.ts';
+import { simulateInProcess } from '../harness/campaign/inProcess.ts';
 import { temporaryFolder } from './folder.ts';
 
 /** The damage, the verdict of a campaign, the status of a simulated item, and the first reason of a real run. */
@@ -45,14 +46,13 @@ for (const [damage, verdict, status, reason] of rows)
         rate: 30,
         seed: 1,
         seeds,
-        jobs: 1,
-        store: false,
       };
-      const whole = await simulate(options);
+      const whole = await simulateInProcess(options);
       const shards = [];
       for (const number of [1, 2]) {
         const file = join(folder(), `${number}.json`);
-        writeFileSync(file, campaignJson(await simulate({ ...options, shard: { number, of: 2 } })));
+        const shard = await simulate({ ...options, jobs: 1, store: false, shard: { number, of: 2 } });
+        writeFileSync(file, campaignJson(shard));
         shards.push(readShard(file));
       }
       const merged = mergeShards(shards);

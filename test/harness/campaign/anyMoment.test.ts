@@ -10,11 +10,17 @@ import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import { isAfterSend } from '../../../harness/faults/triggered.ts';
 import { runCommand } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
+import { simulateInProcess } from './inProcess.ts';
 
 const submission = 'test/harness/campaign/anyMoment';
 
 function campaign(fields: object, flags: object): ReturnType<typeof simulate> {
   return simulate({ submission, rules: JSON.stringify(fields), jobs: 1, rate: 10, seed: 1, ...flags });
+}
+
+/** Without the long seed that a campaign adds to test failover. */
+function firstSeeds(fields: object, seeds: number): ReturnType<typeof simulate> {
+  return simulateInProcess({ submission, rules: JSON.stringify(fields), rate: 10, seed: 1, seeds });
 }
 
 describe('a follower that never recovers from missing the very first write', function () {
@@ -53,14 +59,14 @@ describe('a store that claims to survive power loss', function () {
 
   for (const way of ['append', 'rename'])
     it(`passes if it syncs (${way})`, async () => {
-      const { valid, caveats } = await campaign(saving(way), { seeds: 3 });
+      const { valid, caveats } = await firstSeeds(saving(way), 3);
       assert.equal(valid, true);
       assert.doesNotMatch(caveats.join(), /syncs were not tested/);
     });
 
   for (const way of ['append-unsynced', 'rename-unsynced'])
     it(`fails without an excuse if it does not (${way})`, async () => {
-      const { valid, caveats } = await campaign(saving(way), { seeds: 1 });
+      const { valid, caveats } = await firstSeeds(saving(way), 1);
       assert.equal(valid, false);
       assert.doesNotMatch(caveats.join(), /does not claim/);
     });
@@ -79,7 +85,7 @@ describe('a store that claims to survive power loss', function () {
   });
 
   it('is told that its syncs were not tested if it makes no such claim', async () => {
-    const { valid, caveats } = await campaign({ env: { WAY: 'append-unsynced' } }, { seeds: 1 });
+    const { valid, caveats } = await firstSeeds({ env: { WAY: 'append-unsynced' } }, 1);
     assert.equal(valid, true);
     assert.match(caveats.join(), /syncs were not tested.*survivesPowerLoss/);
   });

@@ -6,8 +6,9 @@ import assert from 'node:assert/strict';
 import { simulate } from '../../../harness/campaign/simulate.ts';
 import { needs } from '../../programs.ts';
 import { missingPython } from '../guests/python/running.ts';
+import { simulateInProcess } from './inProcess.ts';
 
-const twoSeeds = { seed: 1, seeds: 2, jobs: 1, timeLimit: 2 };
+const twoSeeds = { seed: 1, seeds: 2, timeLimit: 2 };
 
 const ofModels = [
   ['raft', 'register', 'swarm', 'e8ca53d791bab9da'],
@@ -32,13 +33,13 @@ const ofPrograms = [
 describe('revisions 1 and 2', () => {
   for (const [model, workload, profile, hash] of ofModels)
     it(`keep the runs of ${model} with ${workload} under ${profile}`, async () => {
-      assert.equal((await simulate({ ...twoSeeds, model, workload, profile })).hash, hash);
+      assert.equal((await simulateInProcess({ ...twoSeeds, model, workload, profile })).hash, hash);
     }).timeout(60_000);
 
   for (const [name, profile, hash] of ofPrograms)
     it(`keep the runs of ${name} under ${profile}`, async function () {
       if (name.endsWith('python')) needs(this, missingPython());
       const submission = `test/submissions/${name}`;
-      assert.equal((await simulate({ ...twoSeeds, submission, profile })).hash, hash);
+      assert.equal((await simulate({ ...twoSeeds, submission, profile, jobs: 1 })).hash, hash);
     }).timeout(120_000);
 });

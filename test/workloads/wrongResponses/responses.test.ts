@@ -1,12 +1,15 @@
 /** Runs every cell of the table of wrong responses in the simulator, all in this process. */
 import assert from 'node:assert/strict';
+import { resolve } from 'node:path';
 import { summaryOf } from '../../../harness/campaign/result.ts';
 import type { Summary } from '../../../harness/campaign/trials/tally.ts';
-import { runSetupOf, trialOf, type Trial } from '../../../harness/campaign/trials/trial.ts';
+import { trialOf, type Trial } from '../../../harness/campaign/trials/trial.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import { openCampaign } from '../../../harness/campaign/workers.ts';
-import { rosterOf } from '../../../harness/contract/roster.ts';
+import { javascript } from '../../../harness/guests/javascript/language.ts';
+import type { Language } from '../../../harness/guests/machine.ts';
 import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
+import { simulatePlanOn } from '../../harness/campaign/inProcess.ts';
 import { cells, type Cell } from './table.ts';
 
 /** The length of each seed. Most lies show in the first. */
@@ -18,6 +21,14 @@ const settings = {
   concurrency: 4,
 };
 
+let server: ReturnType<Language['load']> | undefined;
+
+/** The cells differ only in the server's environment, so they share its compiled code. */
+function loadNode(): ReturnType<Language['load']> {
+  const folder = resolve(settings.submission);
+  return (server ??= javascript.load(resolve(folder, 'server.mjs'), { command: [], folder, env: {} }));
+}
+
 /** A campaign that ends as soon as `isEnough`. */
 async function campaignOn(
   { model, workload, env }: Pick<Cell, 'model' | 'workload' | 'env'>,
@@ -25,14 +36,12 @@ async function campaignOn(
 ): Promise<Summary> {
   const rules = JSON.stringify({ model, env });
   const { campaign, program } = await openCampaign({ ...settings, workload, rules });
-  const simulator = new ProgramSimulator(program!);
+  const simulator = new ProgramSimulator({ ...program!, loadNode });
   const trials: Trial[] = [];
   try {
     for (const [seed, timeLimit] of secondsBySeed.entries()) {
       const plan = planTrial({ ...campaign, settings: { ...campaign.settings, timeLimit } }, seed);
-      const { config } = plan;
-      const nodes = rosterOf(plan.model, config.options, config.nodes).all;
-      trials.push(trialOf(plan, await simulator.simulate(config, nodes, runSetupOf(plan))));
+      trials.push(trialOf(plan, await simulatePlanOn(simulator, plan)));
       if (isEnough(summaryOf(trials))) break;
     }
     return summaryOf(trials);

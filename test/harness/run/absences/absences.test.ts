@@ -1,23 +1,23 @@
 /** Each node is taken away, in virtual time, from programs whose manifests say little. */
 import assert from 'node:assert/strict';
+import type { CampaignOptions } from '../../../../harness/campaign/campaign.ts';
 import { simulate, type SimOptions } from '../../../../harness/campaign/simulate.ts';
 import { campaignSummary } from '../../../../harness/cli/sim/summary.ts';
 import { runPaths } from '../../../../harness/store/runFolder.ts';
 import { textOfPage } from '../../../english.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { simulateInProcess } from '../../campaign/inProcess.ts';
 import { writePrimary, writeProxied } from './stores.ts';
 
+const firstSeed = { seed: 1, seeds: 1, rate: 10 };
+
 function campaign(submission: string, options: SimOptions = {}) {
-  return simulate({
-    submission,
-    seed: 1,
-    seeds: 1,
-    jobs: 1,
-    rate: 10,
-    store: false,
-    shrink: false,
-    ...options,
-  });
+  return simulate({ submission, ...firstSeed, jobs: 1, store: false, shrink: false, ...options });
+}
+
+/** Cheaper, where the seed alone decides. */
+function seedOf(submission: string, options: Partial<CampaignOptions>) {
+  return simulateInProcess({ submission, ...firstSeed, ...options });
 }
 
 /** No timed fault gets in the way. */
@@ -26,6 +26,10 @@ const onlyAbsences = { profile: 'failover@3', faultInterval: 1000, timeLimit: 1 
 describe('taking each node away', function () {
   this.timeout(120_000);
   const folder = temporaryFolder();
+
+  let unstatedRun: ReturnType<typeof seedOf> | undefined;
+  /** A fixed leader, which the manifest does not mention. */
+  const unstatedFixed = () => (unstatedRun ??= seedOf(writePrimary(folder(), 'fixed'), onlyAbsences));
 
   it('finds a slow takeover that the manifest does not mention, and names the fields', async () => {
     const result = await campaign(writePrimary(folder(), 'splits'), { rate: 5 });
@@ -36,27 +40,27 @@ describe('taking each node away', function () {
 
   it('needs no known leader, and does not count changes that it cannot see', async () => {
     const raft = { model: 'raft', options: { reads: 'follower' } };
-    const result = await campaign(writePrimary(folder(), 'splits', raft, 'forward'), onlyAbsences);
+    const result = await seedOf(writePrimary(folder(), 'splits', raft, 'forward'), onlyAbsences);
     assert.equal(result.valid, false);
     assert.match(campaignSummary(result), /leader changes: not visible; each node was taken away/);
     assert.doesNotMatch(result.caveats.join(), /may have missed it/);
   });
 
   it('passes a fixed leader after the whole wait, and says what it saw', async () => {
-    const { valid, failover } = await campaign(writePrimary(folder(), 'fixed'), onlyAbsences);
+    const { valid, failover } = await unstatedFixed();
     assert.deepEqual([valid, failover], [true, { leaderChanges: 0, untested: 'kept', awaySeconds: 30 }]);
   });
 
   it('waits for a system that is slow to serve after the time limit', async () => {
-    const { failover } = await campaign(writePrimary(folder(), 'wakes'), { ...onlyAbsences, rate: 5 });
+    const { failover } = await seedOf(writePrimary(folder(), 'wakes'), { ...onlyAbsences, rate: 5 });
     assert.equal(failover?.untested, 'kept');
   });
 
   it('does not wait for a takeover that the manifest rules out', async () => {
     const submission = writePrimary(folder(), 'fixed', { options: { reads: 'any', failover: 'none' } });
-    const { valid, failover, operations } = await campaign(submission, onlyAbsences);
+    const { valid, failover, operations } = await seedOf(submission, onlyAbsences);
     assert.deepEqual([valid, failover?.untested], [true, 'fixed-leader']);
-    const unstated = await campaign(writePrimary(folder(), 'fixed'), onlyAbsences);
+    const unstated = await unstatedFixed();
     // At ten operations a second, the whole wait takes 270 more than the short one.
     assert.ok(unstated.operations - operations > 200, `${operations} and ${unstated.operations}`);
   });
@@ -65,7 +69,7 @@ describe('taking each node away', function () {
     const submission = writePrimary(folder(), 'fixed', {
       options: { reads: 'any', failover: 'highest-log' },
     });
-    const { failures } = await campaign(submission, onlyAbsences);
+    const { failures } = await seedOf(submission, onlyAbsences);
     assert.equal(failures[0]?.kind, 'stall');
     assert.match(failures[0].explanation, /n[23] and n[23]/);
   });
@@ -82,7 +86,7 @@ describe('taking each node away', function () {
   ] as const)
     it(`hears what a replaced leader answers once it is back: ${mode}`, async () => {
       const options = { ...onlyAbsences, faults: undefined, rate: 40, guarantee: 'no-lost-writes' };
-      assert.equal((await campaign(writePrimary(folder(), mode), options)).valid, valid);
+      assert.equal((await seedOf(writePrimary(folder(), mode), options)).valid, valid);
     });
 });
 
@@ -92,7 +96,7 @@ describe('replicas that only a proxy can read', function () {
   const convergence = { ...onlyAbsences, guarantee: 'convergence' };
 
   it('are compared by reading with each node away', async () => {
-    const { valid, checked, caveats } = await campaign(writeProxied(folder(), 'resends'), onlyAbsences);
+    const { valid, checked, caveats } = await seedOf(writeProxied(folder(), 'resends'), onlyAbsences);
     assert.deepEqual([valid, checked?.checks.includes('convergence')], [true, true]);
     assert.doesNotMatch(caveats.join(), /convergence was not tested/);
   });
@@ -108,26 +112,26 @@ describe('replicas that only a proxy can read', function () {
   });
 
   it('are neither accused nor said to converge if each key has one copy', async () => {
-    const { valid, checked, caveats } = await campaign(writeProxied(folder(), 'shards'), onlyAbsences);
+    const { valid, checked, caveats } = await seedOf(writeProxied(folder(), 'shards'), onlyAbsences);
     assert.deepEqual([valid, checked?.checks], [true, ['no-lost-writes']]);
     assert.match(caveats.join(), /convergence was not tested/);
   });
 
   it('are not accused if a set has one copy, and reads as empty while that is away', async () => {
     const options = { ...onlyAbsences, workload: 'set' };
-    const { valid, checked } = await campaign(writeProxied(folder(), 'shards'), options);
+    const { valid, checked } = await seedOf(writeProxied(folder(), 'shards'), options);
     assert.deepEqual([valid, checked?.checks.includes('convergence')], [true, false]);
   });
 
   it('are not compared once a direct read has crashed one, which is no violation', async () => {
-    const { valid, checked } = await campaign(writeProxied(folder(), 'chokes'), onlyAbsences);
+    const { valid, checked } = await seedOf(writeProxied(folder(), 'chokes'), onlyAbsences);
     assert.deepEqual([valid, checked?.checks], [true, ['no-lost-writes']]);
   });
 
   for (const revision of [1, 3])
     it(`leave a run that checks only convergence unknown if they were not compared, in revision ${revision}`, async () => {
       const options = { profile: `partition@${revision}`, timeLimit: 3, guarantee: 'convergence' };
-      const result = await campaign(writeProxied(folder(), 'resends'), options);
+      const result = await seedOf(writeProxied(folder(), 'resends'), options);
       assert.equal(result.valid, 'unknown');
       assert.match(campaignSummary(result), /no two replicas were compared/);
     });
