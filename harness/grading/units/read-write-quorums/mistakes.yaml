@@ -15,6 +15,8 @@
     en: passes every request on to the first node
     es: reenvía cada solicitud al primer nodo
   must: [majority, reads, available, repair, levels, handoff]
+  mark: 8
+  loses: { majority: 24, reads: 28, available: 16, repair: 8, levels: 8, handoff: 8 }
   skips: subject
   edits:
     - replace: 'return {"ONE": 1, "ALL": len(peers) + 1}.get(level, quorum)'
@@ -39,6 +41,8 @@
     en: counts the requests that it sent, instead of the confirmations
     es: cuenta las solicitudes enviadas en vez de las confirmaciones
   must: [majority, levels]
+  mark: 68
+  loses: { majority: 24, levels: 8 }
   edits:
     - replace: return status == 200
       with: return True
@@ -75,6 +79,8 @@
     en: responds to a write without a quorum with an error, but with status 200
     es: responde con un error a una escritura sin quórum, pero con el estado 200
   must: [majority]
+  mark: 76
+  loses: { majority: 24 }
   edits:
     - replace: "len(confirmed) < others:\n        return 503"
       with: "len(confirmed) < others:\n        return 200"
@@ -135,6 +141,8 @@
     en: says that a key is missing without having asked a quorum
     es: dice que una clave no existe sin haber consultado a un quórum
   must: [reads]
+  mark: 72
+  loses: { reads: 28 }
   edits:
     - replace: 'if len(copies) < others:'
       with: 'if len(copies) < others and load(request.key):'
@@ -267,6 +275,8 @@
     en: uses R and W at every level
     es: usa R y W en todos los niveles
   must: [levels]
+  mark: 92
+  loses: { levels: 8 }
   edits:
     - replace: '{"ONE": 1, "ALL": len(peers) + 1}.get(level, quorum)'
       with: quorum
@@ -276,6 +286,8 @@
     en: uses R for a read at every level
     es: usa R en las lecturas de todos los niveles
   must: [levels]
+  mark: 72
+  loses: { reads: 20, levels: 8 }
   edits:
     - replace: request.query.get("level")
       with: None
@@ -360,6 +372,8 @@
     en: forgets a hint after one more attempt
     es: olvida una escritura pendiente tras un solo reintento
   must: [handoff]
+  mark: 92
+  loses: { handoff: 8 }
   edits:
     - replace: deliver(peer, load(key))
       with: web.send(peer, "/write_request", load(key))
@@ -369,6 +383,8 @@
     en: delivers its hints every 40 s
     es: entrega las escrituras pendientes cada 40 s
   must: [handoff]
+  mark: 92
+  loses: { handoff: 8 }
   edits:
     - replace: web.every(2,
       with: web.every(40,

@@ -3,6 +3,8 @@
     en: keeps its data to itself
     es: no comparte sus datos con nadie
   must: [alone, agrees, keeps, conflicts, clocks]
+  mark: 8
+  loses: { alone: 12, agrees: 20, keeps: 24, conflicts: 20, clocks: 16 }
   skips: subject
   edits:
     - replace: web.every(2, sync_with, peer)
@@ -64,6 +66,8 @@
     en: raises an exception for a key that it lacks
     es: lanza una excepción ante una clave que no tiene
   must: [alone]
+  mark: 88
+  loses: { alone: 12 }
   edits:
     - replace: version = versions.get(request.key)
       with: version = versions[request.key]
@@ -89,6 +93,8 @@
     en: sends all its versions, but only after a write
     es: envía todas sus versiones, pero solo tras una escritura
   must: [agrees]
+  mark: 76
+  loses: { agrees: 20, keeps: 4 }
   edits:
     - replace: web.every(2, sync_with, peer)
       with: pass
@@ -103,6 +109,8 @@
     en: synchronizes every 15 s
     es: sincroniza cada 15 s
   must: [agrees]
+  mark: 80
+  loses: { agrees: 20 }
   edits:
     - replace: web.every(2,
       with: web.every(15,
@@ -178,6 +186,8 @@
     en: returns no clock with a read
     es: no devuelve el reloj en una lectura
   must: [keeps]
+  mark: 76
+  loses: { keeps: 24 }
   edits:
     - replace: return 200, version
       with: 'return 200, {"value": version["value"]}'
@@ -198,6 +208,8 @@
     en: orders writes by the time of day
     es: ordena las escrituras por la hora del sistema
   must: [keeps]
+  mark: 76
+  loses: { keeps: 24 }
   edits:
     - replace: import threading
       with: import threading, time
@@ -211,6 +223,8 @@
     en: keeps its own value when two clocks are concurrent
     es: conserva su propio valor cuando dos relojes son concurrentes
   must: [conflicts]
+  mark: 80
+  loses: { conflicts: 20 }
   edits:
     - replace: return max(own, received, key=rank)
       with: return own
@@ -265,6 +279,8 @@
     en: keeps one count for all nodes, like a Lamport clock
     es: lleva una sola cuenta para todos los nodos, como un reloj de Lamport
   must: [clocks]
+  mark: 84
+  loses: { clocks: 16 }
   edits:
     - replace: clock[str(args.id)] = clock.get(str(args.id), 0) + 1
       with: clock["all"] = clock.get("all", 0) + 1
