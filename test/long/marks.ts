@@ -37,8 +37,8 @@ const gradingSeconds: Readonly<Record<string, number>> = {
   'storage-node': 28,
   'vector-clocks': 28,
 };
-/** The same for the catalogue, which needs no real processes. */
-const catalogueSeconds = 25;
+/** The same for the catalogue, whose rubrics have random runs. */
+const catalogueSeconds = 35;
 
 interface Grading {
   /** A unit, or a model of the catalogue. */

@@ -87,6 +87,8 @@
     en: keeps the values in the proxy
     es: guarda los valores en el proxy
   must: [available, takes-over, keeps, steps-down, catches-up]
+  mark: 5
+  loses: { available: 8, takes-over: 32, keeps: 25, steps-down: 20, catches-up: 10 }
   skips: nodes
   edits:
     - replace: "        self.leader = nodes[0]\n"
@@ -197,6 +199,8 @@
     en: acknowledges a write whose place in the log another has taken
     es: confirma una escritura cuyo lugar en el log ocupó otra
   must: [keeps]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: ' or node.term_at(length) != term'
       with: ''

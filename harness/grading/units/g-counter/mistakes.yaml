@@ -3,6 +3,8 @@
     en: keeps its data to itself
     es: no comparte sus datos con nadie
   must: [sum, once, catches-up]
+  mark: 8
+  loses: { sum: 40, once: 24, catches-up: 28 }
   skips: subject
   edits:
     - replace: web.every(2, sync_with, peer)
@@ -48,6 +50,8 @@
     en: keeps a single total, and takes the greater of two
     es: guarda un solo total y se queda con el mayor de los dos
   must: [sum]
+  mark: 60
+  loses: { sum: 40 }
   edits:
     - replace: counts[args.id] +=
       with: counts[0] +=
@@ -57,6 +61,8 @@
     en: raises an exception for an increment without an amount
     es: lanza una excepción ante un incremento sin cantidad
   must: [sum]
+  mark: 60
+  loses: { sum: 40 }
   edits:
     - replace: request.body.get("amount", 1)
       with: request.body["amount"]
@@ -66,6 +72,8 @@
     en: reads its count and writes it back without a lock
     es: lee su cuenta y la vuelve a escribir sin cerrojo
   must: [sum]
+  mark: 60
+  loses: { sum: 40 }
   edits:
     - replace: import threading
       with: import threading, time
@@ -141,6 +149,8 @@
     en: sends its counts after an increment, and never again
     es: envía sus cuentas tras un incremento y nunca las reenvía
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: web.every(2, sync_with, peer)
       with: pass
@@ -155,6 +165,8 @@
     en: synchronizes every 15 s
     es: sincroniza cada 15 s
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: web.every(2,
       with: web.every(15,
@@ -182,6 +194,8 @@
     en: ends each round at the first node that does not respond
     es: termina cada ronda en el primer nodo que no responde
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: 'web.send(peer, "/sync", {"values": snapshot})'
       with: 'return web.send(peer, "/sync", {"values": snapshot})[0]'

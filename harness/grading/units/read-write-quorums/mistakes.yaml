@@ -3,6 +3,8 @@
     en: keeps its data to itself
     es: no comparte sus datos con nadie
   must: [majority, reads, available, repair, levels, handoff]
+  mark: 8
+  loses: { majority: 24, reads: 28, available: 16, repair: 8, levels: 8, handoff: 8 }
   skips: subject
   edits:
     - replace: 'return {"ONE": 1, "ALL": len(peers) + 1}.get(level, quorum)'
@@ -112,6 +114,8 @@
     en: restores the old value when a write fails, although a newer one has arrived meanwhile
     es: restaura el valor anterior cuando falla una escritura, aunque entretanto haya llegado uno más reciente
   must: [reads]
+  mark: 72
+  loses: { reads: 28 }
   edits:
     - replace: "    store(record)\n    others ="
       with: "    before = load(record[\"key\"])\n    store(record)\n    others ="
@@ -123,6 +127,8 @@
     en: responds to a read with whatever copies it got
     es: responde a una lectura con las copias que haya obtenido
   must: [reads, levels]
+  mark: 64
+  loses: { reads: 28, levels: 8 }
   edits:
     - replace: 'if len(copies) < others:'
       with: 'if False:'
@@ -132,6 +138,8 @@
     en: responds to a read without a quorum with an error, but with status 200
     es: responde con un error a una lectura sin quórum, pero con el estado 200
   must: [reads]
+  mark: 72
+  loses: { reads: 28 }
   edits:
     - replace: "len(copies) < others:\n        return 503"
       with: "len(copies) < others:\n        return 200"
@@ -167,6 +175,8 @@
     en: has timestamps in whole seconds, and so drops a quick overwrite
     es: usa marcas de tiempo en segundos enteros, así que descarta una sobrescritura rápida
   must: [reads]
+  mark: 72
+  loses: { reads: 28 }
   edits:
     - replace: time.time_ns()
       with: int(time.time())
@@ -211,6 +221,8 @@
     en: has hinted handoff, but no read repair
     es: tiene hinted handoff, pero no read repair
   must: [repair]
+  mark: 92
+  loses: { repair: 8 }
   edits:
     - replace: repair(newest, copies.items())
       with: pass
@@ -222,6 +234,8 @@
     en: repairs its peers, but not its own copy
     es: repara a los demás, pero no su propia copia
   must: [repair]
+  mark: 92
+  loses: { repair: 8 }
   edits:
     - replace: |-
         store(record)
@@ -233,6 +247,8 @@
     en: repairs a missing copy, but not an older one
     es: repara una copia ausente, pero no una antigua
   must: [repair]
+  mark: 92
+  loses: { repair: 8 }
   edits:
     - replace: 'if copy != record:'
       with: 'if copy is None:'
@@ -242,6 +258,8 @@
     en: repairs an older copy, but not a missing one
     es: repara una copia antigua, pero no una ausente
   must: [repair]
+  mark: 92
+  loses: { repair: 8 }
   edits:
     - replace: 'if copy != record:'
       with: 'if copy is not None and copy != record:'
@@ -251,6 +269,8 @@
     en: repairs only the first outdated peer
     es: repara solo al primer nodo atrasado
   must: [repair]
+  mark: 92
+  loses: { repair: 8 }
   edits:
     - replace: |-
         if copy != record:
@@ -264,6 +284,8 @@
     en: repairs 5 s after the read
     es: repara 5 s después de la lectura
   must: [repair]
+  mark: 92
+  loses: { repair: 8 }
   edits:
     - replace: repair(newest, copies.items())
       with: threading.Timer(5, repair, [newest, copies.items()]).start()
@@ -363,6 +385,8 @@
     en: has read repair, but never delivers its hints
     es: tiene read repair, pero nunca entrega las escrituras pendientes
   must: [handoff]
+  mark: 92
+  loses: { handoff: 8 }
   edits:
     - replace: web.every(2, hand_off, peer)
       with: pass

@@ -25,7 +25,7 @@ export const catalogueMarks: Readonly<Record<string, Readonly<Record<string, Row
   crdt: {
     'never-loads': { must: ['durable'], may: ['faults'] },
     'merge-adds': { must: ['once'], may: ['sum', 'catches-up', 'durable', 'faults'] },
-    'one-total': { must: ['sum'], may: ['faults'] },
+    'one-total': { must: ['sum'], mark: 50, loses: { sum: 25, faults: 25 } },
     'sends-once': { must: ['catches-up'], may: ['sum', 'durable', 'faults'] },
     'shares-as-text': { must: ['sum'], may: ['once', 'catches-up', 'durable', 'faults'] },
     'share-wraps': { must: ['sum'], may: ['once', 'catches-up', 'durable', 'faults'] },
