@@ -2,6 +2,9 @@
 import { unescape } from 'node:querystring';
 import { projectFile } from '../../build/projectFile.ts';
 
+/** Where packages and our compiled code are. The second stands in for a cache that is not writable (build/cache.js). */
+const builtFolders = ['/node_modules/', '/ordeal-compiled-'];
+
 /** Lines and columns count from 1. */
 export interface UserFrame {
   readonly path: string;
@@ -20,7 +23,7 @@ export function userFramesIn(stack: string): readonly UserFrame[] {
   const frames = stack.matchAll(/^ +at (?:.*? \(|async )?((?:file:\/\/)?\/.*:\d+:\d+)\)?$/gm);
   const ours = ['harness', 'nodes', 'workloads', 'dist'].map((name) => projectFile(`${name}/`));
   const isUsers = (place: string): boolean =>
-    !['/node_modules/', ...ours].some((part) => place.includes(part));
+    ![...builtFolders, ...ours].some((part) => place.includes(part));
   const places = [...frames].map(([, found = '']) =>
     found.startsWith('file:') ? unescape(found.slice('file://'.length)) : found,
   );

@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { cached, cacheIn, pinSources } from '../../../harness/build/cache.js';
 import { compiled } from '../../../harness/build/compiled.js';
+import { userPlaceIn } from '../../../harness/runtime/watch/userPlace.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
 describe('compiled commands', () => {
@@ -115,6 +116,9 @@ describe('compiled commands', () => {
     const folder = await make();
     assert.equal((await told(folder))[0], 'passing');
     assert.ok(!folder.startsWith(temporary()), folder);
+    // An error in that folder is reported at the user's call.
+    const stack = `Error\n    at defineTest (${folder}/index.cjs:9:1)\n    at /home/ana/test.mjs:3:1`;
+    assert.equal(userPlaceIn(stack), ' (at /home/ana/test.mjs:3)');
   });
 
   it('are as readable for other users as any new folder', async () => {

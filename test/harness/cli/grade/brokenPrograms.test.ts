@@ -18,7 +18,7 @@ const rubric = {
 
 const namesWhere = (isMeant: (answer: string | undefined) => boolean): readonly string[] =>
   Object.entries(brokenPrograms).flatMap(([name, { answer }]) => (isMeant(answer) ? [name] : []));
-/** Each class includes a correct program, which must be unaffected.  */
+/** Each class includes a correct program, which must be unaffected. */
 const classes = {
   'that run badly': namesWhere((answer) => answer === undefined),
   'that answer badly': ['right', ...namesWhere((answer) => answer !== undefined)],
