@@ -1,6 +1,6 @@
 /** The release set fits its time, and no unit is lost between shards, or counted as passed without running. */
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { setImmediate as turn } from 'node:timers/promises';
 import { families } from '../../harness/grading/catalogue/index.ts';
 import { referrersIn } from '../suite/references.ts';
@@ -36,6 +36,10 @@ describe('the long tests', () => {
     assert.ok(namesOf(longUnits).includes('in depth: test/harness/targets/submission/run.test.ts'));
   });
 
+  it("replace npm's shell, which would die of a SIGTERM and leave them running", () => {
+    assert.match(readFileSync('package.json', 'utf8'), /"test:long": "exec /);
+  });
+
   it('take at most five minutes each', () => {
     assert.deepEqual(namesOf(longUnits.filter(({ seconds }) => !(seconds > 0 && seconds <= 300))), []);
   });
@@ -66,7 +70,10 @@ describe('the long tests', () => {
 
 describe('the long tests near a change', () => {
   const testFiles = allTestFiles();
-  const referrers = referrersIn({ 'test/long/gallery.ts': "readFileSync('harness/docs/gallery.md')" });
+  const referrers = referrersIn({
+    'test/long/gallery.ts': "readFileSync('harness/docs/gallery.md')",
+    'test/long/tables.ts': "import { holds } from './models.ts'",
+  });
   const near = (...changed: string[]): string[] => namesOf(unitsNear(changed, kinds, testFiles, referrers));
   const named = (start: string): string[] => namesOf(longUnits).filter((name) => name.startsWith(start));
 
@@ -86,6 +93,21 @@ describe('the long tests near a change', () => {
       found.filter((name) => /^(gallery|native|styles):/.test(name)),
       expected.sort(),
     );
+  });
+
+  const changes: readonly (readonly [file: string, unit: string])[] = [
+    ['test/long/databases/power.spec.ts', 'power loss: etcd'],
+    ['test/long/models.ts', 'holds: --model raft --set machine=sql --workload bank (seed 1)'],
+    ['harness/checkers/raft/raftCheck.ts', 'mutants 1 to 20 of the state checks'],
+    ['test/harness/results/judge.test.ts', 'mutants 1 to 20 of the judge'],
+    ['harness/directed/search/drawRun.ts', 'marks: read-write-quorums solution'],
+    ['test/submissions/maelstrom-echo/submission.json', 'maelstrom-echo holds (seed 1)'],
+  ];
+  for (const [file, unit] of changes)
+    it(`include "${unit}" after a change of ${file}`, () => assert.ok(near(file).includes(unit)));
+
+  it('do not include a kind for a README in its folder', () => {
+    assert.ok(!near('harness/grading/units/README.md').includes('marks: read-write-quorums solution'));
   });
 
   it('are found by paths that exist', () => {

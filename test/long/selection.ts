@@ -1,7 +1,7 @@
 /** Chooses among the long tests: those near a change, a shard, and a sample that fits a budget. */
 import { createPrng } from '../../harness/base/prng.ts';
 import { testsNear } from '../suite/changed.ts';
-import type { Referrers } from '../suite/references.ts';
+import { reaching, type Referrers } from '../suite/references.ts';
 import type { Results } from './record.ts';
 import { Timing } from './timing.ts';
 import type { Kind, Pool, Unit } from './unit.ts';
@@ -13,12 +13,19 @@ export function unitsNear(
   testFiles: readonly string[],
   referrers: Referrers,
 ): readonly Unit[] {
-  const near = new Set(testsNear(changed, [...testFiles, ...kinds.map(({ module }) => module)], referrers));
-  const hasChanged = (folder: string): boolean => changed.some((file) => file.startsWith(`${folder}/`));
+  // A mocha file that only a unit runs is not among the suite's.
+  const files = kinds.flatMap(({ module, units }) => [module, ...units.flatMap(({ file }) => file ?? [])]);
+  const near = new Set(testsNear(changed, [...new Set([...testFiles, ...files])], referrers));
+  const redefined = reaching(
+    changed.filter((file) => /^test\/long\/[^/]+\.ts$/.test(file)),
+    referrers,
+  );
+  const tested = changed.filter((file) => !file.endsWith('/README.md'));
+  const hasChanged = (folder: string): boolean => tested.some((file) => file.startsWith(`${folder}/`));
   return kinds.flatMap(({ module, units, folders }) =>
-    folders.some(hasChanged)
+    redefined.has(module) || folders.some(hasChanged)
       ? units
-      : units.filter(({ file }) => near.has(file ?? module) || changed.includes(module)),
+      : units.filter(({ file }) => near.has(file ?? module)),
   );
 }
 

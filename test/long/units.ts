@@ -1,4 +1,5 @@
 /** The registry of the long tests. */
+import { posix } from 'node:path';
 import { deeperUnits } from './inDepth.ts';
 import { harnessBenchmark } from './benchmark.ts';
 import { databaseUnits, mongodbUnit } from './databases.ts';
@@ -8,6 +9,7 @@ import { fuzzUnits } from './fuzz.ts';
 import { maelstromUnits } from './maelstrom.ts';
 import { markUnits } from './marks.ts';
 import { modelUnits } from './models.ts';
+import { areas } from './mutation/areas.ts';
 import { mutationUnits } from './mutation/units.ts';
 import { nativeUnits } from './native.ts';
 import { newestUnits } from './newest.ts';
@@ -47,7 +49,8 @@ export const kinds: readonly Kind[] = [
   {
     module: 'test/long/mutation/units.ts',
     units: mutationUnits,
-    folders: ['harness/results', 'harness/grading/scoring'],
+    // With the tests, since a new one may catch a mutant that has survived.
+    folders: areas.flatMap(({ sources, tests }) => [...sources, ...tests].map((glob) => posix.dirname(glob))),
   },
   {
     module: 'test/long/processes.ts',
@@ -58,7 +61,7 @@ export const kinds: readonly Kind[] = [
   {
     module: 'test/long/maelstrom.ts',
     units: maelstromUnits,
-    folders: ['harness/targets/maelstrom', 'harness/runtime/switchboard'],
+    folders: ['harness/targets/maelstrom', 'harness/runtime/switchboard', 'test/submissions'],
   },
   {
     module: 'test/long/gallery.ts',
@@ -76,9 +79,13 @@ export const kinds: readonly Kind[] = [
   {
     module: 'test/long/simulation.ts',
     units: simulationUnits,
-    folders: ['harness/campaign', 'harness/guests/javascript'],
+    folders: ['harness/campaign', 'harness/guests/javascript', 'test/submissions'],
   },
-  { module: 'test/long/native.ts', units: nativeUnits, folders: ['harness/guests/native'] },
+  {
+    module: 'test/long/native.ts',
+    units: nativeUnits,
+    folders: ['harness/guests/native', 'test/submissions'],
+  },
   {
     module: 'test/long/newest.ts',
     units: newestUnits,
@@ -106,12 +113,18 @@ export const kinds: readonly Kind[] = [
   {
     module: 'test/long/marks.ts',
     units: markUnits,
-    folders: ['harness/grading', 'harness/directed/tests', 'harness/directed/units'],
+    folders: ['harness/grading', 'harness/directed', 'harness/checkers/promises'],
   },
   {
     module: 'test/long/styles.ts',
     units: styleUnits,
-    folders: ['harness/grading/catalogue', 'harness/grading/rubrics/builtin', 'harness/directed/tests'],
+    folders: [
+      'harness/grading/catalogue',
+      'harness/grading/rubrics/builtin',
+      'harness/grading/scoring',
+      'harness/grading/trials',
+      'harness/directed',
+    ],
   },
 ];
 
