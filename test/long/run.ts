@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { orElse } from '../../harness/base/orElse.ts';
 import { sourceFolders } from '../../harness/build/compiled.js';
+import { ignoreHangUpWithoutTerminal, stopSignals } from '../../harness/build/hangUp.js';
 import { exitCodes } from '../../harness/contract/exit.ts';
 import { changedSince } from '../suite/changed.ts';
 import { readReferrers } from '../suite/references.ts';
@@ -135,7 +136,8 @@ async function run(): Promise<number> {
   const interrupt = new AbortController();
   // Each running unit listens.
   setMaxListeners(Infinity, interrupt.signal);
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interrupt.abort());
+  ignoreHangUpWithoutTerminal();
+  for (const signal of stopSignals) process.on(signal, () => interrupt.abort());
   // Ctrl-C also ends the reader of a pipe, and the units must still be stopped.
   process.stdout.on('error', () => interrupt.abort());
   return runUnits(required, {
