@@ -9,6 +9,7 @@ import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import { isAfterSend } from '../../../harness/faults/triggered.ts';
 import { runCommand } from '../../command.ts';
+import { itDeeper } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { simulateInProcess } from './inProcess.ts';
 
@@ -58,8 +59,9 @@ describe('a store that claims to survive power loss', function () {
   const saving = (WAY: string): object => ({ survivesPowerLoss: true, env: { WAY } });
 
   for (const way of ['append', 'rename'])
-    it(`passes if it syncs (${way})`, async () => {
-      const { valid, caveats } = await firstSeeds(saving(way), 3);
+    itDeeper(`passes if it syncs (${way})`, async (isDeep) => {
+      const fields = saving(way);
+      const { valid, caveats } = await (isDeep ? campaign(fields, { seeds: 3 }) : firstSeeds(fields, 3));
       assert.equal(valid, true);
       assert.doesNotMatch(caveats.join(), /syncs were not tested/);
     });
