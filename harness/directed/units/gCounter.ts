@@ -153,7 +153,7 @@ export const gCounterTests: readonly DirectedTest[] = [
   {
     name: 'increments-count-once',
     mistake: message('mistake-increments-count-once'),
-    reliesOn: { delivery: 'increments-arrive-in-time' },
+    reliesOn: { updates: 'increments-add-up', delivery: 'increments-arrive-in-time' },
     ...withoutLevel,
     waivesRecovery: true,
     steps: onceSteps,

@@ -66,14 +66,13 @@ function testOfFailedPreparation(
   if (first.kind === 'unanswered') return isRead(step) ? undefined : test.reliesOn.updates;
   if (first.kind !== 'not-repaired') return undefined;
   const { key, index } = step.invocation;
-  const earlier = operationsOf(history).filter(
-    ({ invocation }) => invocation.key === key && invocation.index < index,
-  );
-  // An update that was not acknowledged need not arrive.
-  if (earlier.filter(isSuccess).every(isRead)) return undefined;
   // A node that shows some other value may have merged wrongly, which the test may be about.
-  const hasNothing = step.completion?.value === null || step.completion?.value === 0;
-  return hasNothing ? test.reliesOn.delivery : undefined;
+  if (step.completion?.value !== null && step.completion?.value !== 0) return undefined;
+  const updates = operationsOf(history).filter(
+    (each) => !isRead(each) && each.invocation.key === key && each.invocation.index < index,
+  );
+  // An update that was not acknowledged need not arrive, so what is missing then is the acknowledgement.
+  return updates.some(isSuccess) ? test.reliesOn.delivery : test.reliesOn.updates;
 }
 
 /** A test asks for the absence of a symptom that it names, even one that its level allows. */

@@ -81,7 +81,8 @@ describe('the symptoms of a run', () => {
     assert.equal(askedBy('conflicts-settle', 'not-repaired', 'r-@2'), 'agrees-in-time');
     assert.equal(askedBy('conflicts-settle', 'unanswered', 'w1@1?'), 'each-serves-alone');
     assert.equal(askedBy('later-write-wins', 'not-repaired', 'r1@2'), undefined);
-    assert.equal(askedBy('conflicts-settle', 'not-repaired', 'r-@2', 'w2@1?'), undefined);
+    assert.equal(askedBy('conflicts-settle', 'not-repaired', 'r-@2', 'w2@1?'), 'each-serves-alone');
+    assert.equal(askedBy('increments-count-once', 'not-repaired', 'r0@2', 'w2@1?'), 'increments-add-up');
     assert.equal(askedBy('agrees-in-time', 'not-repaired', 'r-@2'), undefined);
   });
 
