@@ -25,6 +25,7 @@ const packages = {
   javac: 'default-jdk-headless',
   sshd: 'openssh-server',
   sbatch: 'slurm-wlm',
+  taskset: 'util-linux',
 } as const;
 
 /** The program with its install command if it is missing; otherwise empty. */

@@ -20,6 +20,7 @@ function fuzzUnit(file: string, scale: number, seed: number): Unit {
     ...mochaUnit(`fuzzing ${subject} (seed ${seed}, scale ${scale})`, file, env),
     seconds: Math.ceil(startSeconds + scale * costOf(file, costs).cpuSeconds),
     cores: 1,
+    isPinned: true,
   };
 }
 

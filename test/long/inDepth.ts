@@ -52,6 +52,7 @@ function unitsOf({ name, tier, variable }: Selection, file: string): readonly Un
     file,
     seconds,
     cores: 1,
+    isPinned: !file.startsWith('test/e2e/'),
     ...(tier !== 'long' && { isFurther: true }),
     async run() {
       build ??= buildTests([...new Set([...filesInDepth.values()].flat())]);

@@ -55,6 +55,7 @@ function unitOf(grading: Grading): Unit {
     name,
     seconds: gradingSeconds[group] ?? catalogueSeconds,
     cores: 1,
+    isPinned: true,
     lacking: () => missingFor(group),
     run: async () => outcomeOf(name, await graded(grading), grading),
   };

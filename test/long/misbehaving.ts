@@ -1,5 +1,6 @@
 /** Units for the tests of `unitProcess.ts`. */
 import { spawn } from 'node:child_process';
+import { availableParallelism } from 'node:os';
 import type { Outcome, Unit } from './unit.ts';
 
 /** It starts a process in a group of its own, as the commands of real units do. */
@@ -21,3 +22,7 @@ export const blocking = leavingProcess('blocking', () => {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
   throw new Error('nothing wakes it');
 });
+export const pinned: Unit = {
+  ...leavingProcess('pinned', () => ({ passed: true, figure: `cores: ${availableParallelism()}` })),
+  isPinned: true,
+};

@@ -64,6 +64,7 @@ function findUnit(find: Find): Unit {
     name: `rafts: ${find.server} ${find.flags} shows ${find.kind}`,
     seconds: find.kind === 'stall' ? 120 : 20,
     cores: 1,
+    isPinned: true,
     lacking: () => [...lackingFor[find.server]!(), ...missingProgram('cc')],
     run: () => withTemporaryFolder('ordeal-long-', (out) => findAndReplay(find, out)),
   };

@@ -15,6 +15,7 @@ const shrinking: Unit = {
   name: 'planted bugs shrink to a few steps',
   seconds: 240,
   cores: 1,
+  isPinned: true,
   run: async () => {
     const shrunk: Record<'faults' | 'operations' | 'seconds', number>[] = [];
     for (const { bug, options, seed, kind } of pins.filter(({ clientsOnly }) => !clientsOnly)) {
@@ -38,7 +39,7 @@ const shrinking: Unit = {
 function unitOf(name: string, isCorrect: boolean, run: Unit['run']): Unit {
   return isCorrect
     ? { name: `simulated: ${name} passes`, seconds: 150, isFurther: true, run }
-    : { name: `simulated: ${name} is found`, seconds: 15, cores: 1, run };
+    : { name: `simulated: ${name} is found`, seconds: 15, cores: 1, isPinned: true, run };
 }
 
 async function runSeeds(folder: string, isCorrect: boolean, more: readonly string[]): Promise<Outcome> {

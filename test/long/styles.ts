@@ -18,11 +18,11 @@ const testSeconds = { sim: 3, process: 7 };
 const gradingSeconds = { sim: 35, process: 240 };
 const realParts = 3;
 
-function unitOf(claim: string, variant: Variant, runtime: Runtime): Pick<Unit, 'name' | 'cores' | 'lacking'> {
+function unitOf(claim: string, variant: Variant, runtime: Runtime): Omit<Unit, 'seconds' | 'run'> {
   const route = variant.hasState === true ? 'with state' : 'without state';
   return {
     name: `styles: ${variant.family.model} ${variantName(variant)} ${claim} (${runtime}, ${route})`,
-    ...(runtime === 'sim' && { cores: 1 }),
+    ...(runtime === 'sim' && { cores: 1, isPinned: true }),
     lacking: () => lackingFor(variant),
   };
 }

@@ -25,6 +25,8 @@ export interface Unit {
    * a worker for each core.
    */
   readonly cores?: number;
+  /** It stays on one core, which makes simulations much cheaper (suite/cores.ts). Real clusters need several, to race. */
+  readonly isPinned?: boolean;
   /** A release does not need it, so it runs only under `--budget` or by name. */
   readonly isFurther?: true;
   readonly pool?: Pool;

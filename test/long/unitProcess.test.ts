@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { processesWith } from '../e2e/processes.ts';
 import { eventually } from '../eventually.ts';
-import { blocking, crashing, passing } from './misbehaving.ts';
+import { missingProgram, needs } from '../programs.ts';
+import { blocking, crashing, passing, pinned } from './misbehaving.ts';
 import { executorFor, type Execute } from './unitProcess.ts';
 
 describe('the process of a unit', () => {
@@ -10,13 +11,18 @@ describe('the process of a unit', () => {
   const never = new AbortController().signal;
   let execute: Execute;
   before(async () => {
-    const units = [passing, crashing, blocking];
+    const units = [passing, crashing, blocking, pinned];
     execute = await executorFor([{ module: 'test/long/misbehaving.ts', units, folders: [] }]);
   });
   afterEach(() => assert.deepEqual(leftBehind(), []));
 
   it('reports its outcome', async () => {
     assert.deepEqual(await execute(passing, never), { passed: true, figure: 'fine' });
+  });
+
+  it('sees one core if it is pinned', async function () {
+    needs(this, missingProgram('taskset'));
+    assert.deepEqual(await execute(pinned, never), { passed: true, figure: 'cores: 1' });
   });
 
   it('fails if it ends without one', async () => {

@@ -6,6 +6,7 @@ import { fork } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { compiled, sourceFolders } from '../../harness/build/compiled.js';
+import { CorePool, onCore } from '../suite/cores.ts';
 import { endProcesses } from './endProcesses.ts';
 import type { Kind, Outcome, Unit } from './unit.ts';
 
@@ -19,22 +20,27 @@ export async function executorFor(kinds: readonly Kind[]): Promise<Execute> {
   const entries = [mainFile, ...kinds.map(({ module }) => module)];
   const folder = await compiled({ entries, folders: [...sourceFolders, 'test'] });
   const compiledPath = (file: string): string => join(folder, file.replace(/\.ts$/, '.mjs'));
+  const cores = new CorePool();
   return (unit, stop) => {
     const { module } = kinds.find(({ units }) => units.includes(unit))!;
-    return runInProcess(compiledPath(mainFile), [compiledPath(module), unit.name], stop);
+    const runOn = (core?: number): Promise<Outcome | undefined> =>
+      runInProcess(compiledPath(mainFile), [compiledPath(module), unit.name], core, stop);
+    return unit.isPinned ? cores.withCore(runOn) : runOn();
   };
 }
 
 async function runInProcess(
   program: string,
   args: readonly string[],
+  core: number | undefined,
   stop: AbortSignal,
 ): Promise<Outcome | undefined> {
   const mark = randomUUID();
   // Detached, it does not get the terminal's Ctrl-C, which would look like a failure of the unit.
   const child = fork(program, [...args, mark], {
-    execArgv: [],
-    env: { ...process.env, LONG_TEST_MARK: mark },
+    ...onCore(core),
+    // As in a lane (suite/laneMain.ts), Node need not parse certificates at every start.
+    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, LONG_TEST_MARK: mark },
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     detached: true,
   });

@@ -62,6 +62,7 @@ function unitOf(area: Area, start: number, end: number): Unit {
       buildSeconds + (end - start) * quickSeconds + slowRuns * cpuSecondsOf(filesIn(area.tests)),
     ),
     cores: 1,
+    isPinned: true,
     run: () => testArea(area, start, end),
   };
 }
