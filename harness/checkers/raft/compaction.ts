@@ -18,7 +18,10 @@ interface Watched {
   readonly signAt: number | undefined;
 }
 
-/** A compacted log never again holds all that is committed. So a sign is void if the log ends at a later commit index in the end. */
+/**
+ * A compacted log never again holds all that is committed. So a sign is void if the log ends at a later commit index in the end.
+ * A follower's commit index may lag, so it is also enough that its log starts where another does that ends so.
+ */
 export function compactionSigns(samples: readonly Sample[]): CompactionSigns {
   const nodes = new Map<NodeId, Watched>();
   for (const { node, terms, commit } of samples) {
@@ -29,11 +32,14 @@ export function compactionSigns(samples: readonly Sample[]): CompactionSigns {
     nodes.set(node, { terms, commit, highestCommit, signAt: isSign ? highestCommit : before?.signAt });
   }
   const last = [...nodes.values()];
+  const recovered = last.filter(({ terms, commit, signAt = 0 }) => commit > signAt && commit <= terms.last);
+  const exact = recovered.filter(({ terms, commit }) => commit === terms.last);
+  const whole = recovered.filter((each) =>
+    exact.some((other) => other === each || startTogether(each.terms, other.terms)),
+  );
   return {
     endsShort: last.some(({ terms, commit }) => terms.last < commit),
-    hasAny: last.some(
-      ({ terms, commit, signAt }) => signAt !== undefined && !(commit > signAt && commit === terms.last),
-    ),
+    hasAny: last.some((each) => each.signAt !== undefined && !whole.includes(each)),
   };
 }
 
@@ -42,4 +48,10 @@ function mayHaveMoved(before: Terms, after: Terms): boolean {
   if (after.last >= before.last && before.firstDifference(after) === undefined) return false;
   const [one, other] = [before.runs[1], after.runs[1]];
   return one === undefined || one.first !== other?.first || before.at(1) !== after.at(1);
+}
+
+/** A term starts at the same index in every log. So two logs have dropped equally many entries if it also has the same place in both. */
+function startTogether(one: Terms, other: Terms): boolean {
+  const second = one.runs[1];
+  return other.runs.slice(1).some(({ first, term }) => first === second?.first && term === second.term);
 }

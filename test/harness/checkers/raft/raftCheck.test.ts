@@ -306,6 +306,13 @@ describe('the limits of what samples prove', () => {
       [...shrinks, leader(1, 1, logOf(3, 1, 1, 1))],
       'at index 3 .* counts from 1',
     ],
+    "the same, if its commit index lags, but its log starts like a leader's that does not": [
+      [...shrinks, follower(1, 2, logOf(3, 1, 1, 2, 2)), leader(2, 2, logOf(4, 1, 1, 2, 2))],
+      'at index 3 .* counts from 1',
+    ],
+    "the same, if its log starts unlike the leader's": [
+      [...shrinks, follower(1, 2, logOf(3, 1, 2, 2, 2)), leader(2, 2, logOf(5, 1, 1, 2, 2, 2))],
+    ],
     'an incomplete leader that commits nothing, if a term starts where it did': [
       [follower(2, 2, logOf(2, 1, 2)), leader(1, 2, logOf(3, 1, 2, 2)), leader(2, 3, logOf(2, 1, 2, 3, 3))],
       'lacks entry 3',
