@@ -44,11 +44,11 @@ function unitOf(name: string, isCorrect: boolean, run: Unit['run']): Unit {
 
 async function runSeeds(folder: string, isCorrect: boolean, more: readonly string[]): Promise<Outcome> {
   const seeds = isCorrect ? 1000 : 30;
-  const jobs = isCorrect ? [] : ['--jobs', '1'];
-  const args = ['--submission', folder, '--seeds', String(seeds), '--seed', '1', ...jobs, ...more];
-  const { failures, unknown } = await simulate(args, 1800);
+  const search = isCorrect ? [] : ['--jobs', '1', '--fail-fast'];
+  const args = ['--submission', folder, '--seeds', String(seeds), '--seed', '1', ...search, ...more];
+  const { seeds: tried, failures, unknown } = await simulate(args, 1800);
   const passed = isCorrect ? failures.length + unknown === 0 : failures.length > 0;
-  return { passed, figure: `${failures.length} of ${seeds} seeds failed, ${unknown} unknown` };
+  return { passed, figure: `${failures.length} of ${tried} seeds failed, ${unknown} unknown` };
 }
 
 function program(name: string, isCorrect: boolean, ...more: readonly string[]): Unit {
