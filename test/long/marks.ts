@@ -5,7 +5,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { createPrng, type Prng } from '../../harness/base/prng.ts';
 import { textIn, type Rubric, type SubmissionGrade } from '../../harness/contract/grading.ts';
 import { fieldsOf, measuredMarkOf } from '../../harness/grading/calibration/measuredMark.ts';
-import { compareLosses } from '../../harness/grading/calibration/misattributions.ts';
 import { families } from '../../harness/grading/catalogue/index.ts';
 import type { UnitProgram } from '../../harness/grading/catalogue/unitPrograms.ts';
 import { writeVariant } from '../../harness/grading/catalogue/variant.ts';
@@ -29,16 +28,29 @@ import type { Outcome, Unit } from './unit.ts';
 
 const limitSeconds = 900;
 
-/** The mean duration of a grading in each unit, estimated from its CPU time. */
+/** The mean duration of a grading on one core, by unit or by model of the catalogue. */
 const gradingSeconds: Readonly<Record<string, number>> = {
   election: 50,
   'g-counter': 22,
   'read-write-quorums': 34,
   'storage-node': 28,
   'vector-clocks': 28,
+  causal: 35,
+  crdt: 30,
+  eventual: 35,
+  'leader-follower': 35,
+  quorum: 35,
+  raft: 35,
 };
-/** The same for the catalogue, whose rubrics have random runs. */
-const catalogueSeconds = 35;
+
+/**
+ * The gradings that would take about five minutes or more on one core, with their duration on two. These programs stop serving, so
+ * most tests wait until their limit.
+ */
+const longGradingSeconds: Readonly<Record<string, number>> = {
+  'raft needs-all': 250,
+  'raft fixed-leader': 170,
+};
 
 interface Grading {
   /** A unit, or a model of the catalogue. */
@@ -51,11 +63,11 @@ interface Grading {
 function unitOf(grading: Grading): Unit {
   const { group } = grading;
   const name = `marks: ${group} ${grading.name}`;
+  const longSeconds = longGradingSeconds[`${group} ${grading.name}`];
   return {
     name,
-    seconds: gradingSeconds[group] ?? catalogueSeconds,
-    cores: 1,
-    isPinned: true,
+    seconds: longSeconds ?? gradingSeconds[group]!,
+    ...(longSeconds === undefined && { cores: 1, isPinned: true }),
     lacking: () => missingFor(group),
     run: async () => outcomeOf(name, await graded(grading), grading),
   };
@@ -97,12 +109,8 @@ function reasonsOf({ items }: SubmissionGrade): readonly string[] {
     .map(({ id, status, why = '' }) => `${id} is ${status}: ${textIn(why, 'en')}`);
 }
 
-function departuresFrom(
-  { name, losses, measured }: Expectation,
-  submission: SubmissionGrade,
-): readonly string[] {
-  if (measured === undefined)
-    return compareLosses(name, losses!, submission.items).map(({ kind, item }) => `it has ${kind} ${item}`);
+function departuresFrom({ measured }: Expectation, submission: SubmissionGrade): readonly string[] {
+  if (measured === undefined) return ['its row has no mark'];
   if (isDeepStrictEqual(measuredMarkOf(submission), measured)) return [];
   return [`its row has ${fieldsOf(measured).join(', ')}`];
 }

@@ -14,6 +14,8 @@
     en: has a proxy that keeps writing to the first leader
     es: tiene un proxy que sigue escribiendo en el primer líder
   must: [takes-over, steps-down]
+  mark: 48
+  loses: { takes-over: 32, steps-down: 20 }
   edits:
     - replace: '[self.leader, *self.followers()]'
       with: '[self.leader]'
@@ -34,6 +36,8 @@
     en: votes for a candidate whose log is behind
     es: vota por un candidato cuyo log está atrasado
   must: [keeps]
+  mark: 68
+  loses: { takes-over: 7, keeps: 25 }
   edits:
     - replace: not (is_free and is_current)
       with: not is_free
@@ -43,6 +47,8 @@
     en: votes for two candidates in one term
     es: vota por dos candidatos en un mismo término
   must: [keeps]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: ' and node.voted_for in (None, request.candidate)'
       with: ''
@@ -105,6 +111,8 @@
     en: replicates, but holds no elections
     es: replica, pero no celebra elecciones
   must: [takes-over, steps-down]
+  mark: 48
+  loses: { takes-over: 32, steps-down: 20 }
   skips: subject
   edits:
     - replace: "in_background(watch_leader)\n"
@@ -117,6 +125,8 @@
     en: starts with node 2 as the leader
     es: empieza con el nodo 2 como líder
   must: [available]
+  mark: 92
+  loses: { available: 8 }
   edits:
     - replace: 'elif args.id == 1:'
       with: 'elif args.id == 2:'
@@ -137,6 +147,8 @@
     en: has a proxy that never reads from the leader
     es: tiene un proxy que nunca lee del líder
   must: [catches-up]
+  mark: 90
+  loses: { catches-up: 10 }
   edits:
     - replace: '[*self.followers(), self.leader]'
       with: self.followers()
@@ -179,6 +191,8 @@
     en: has a new leader that commits earlier entries only with the next write
     es: tiene un nuevo líder que confirma las entradas anteriores solo con la siguiente escritura
   must: [takes-over]
+  mark: 68
+  loses: { takes-over: 32 }
   edits:
     - replace: self.append("", "")
       with: changed.notify_all()
@@ -210,6 +224,8 @@
     en: has followers that keep new entries only in memory
     es: tiene seguidores que guardan las entradas nuevas solo en memoria
   must: [keeps]
+  mark: 68
+  loses: { takes-over: 7, keeps: 25 }
   edits:
     - replace: "= entries\n                node.save()\n"
       with: "= entries\n"
@@ -219,6 +235,8 @@
     en: has a leader that keeps new entries only in memory
     es: tiene un líder que guarda las entradas nuevas solo en memoria
   must: [keeps]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: "value})\n        self.save()\n"
       with: "value})\n"
@@ -239,6 +257,8 @@
     en: compares only the last terms of the logs in an election
     es: compara solo el último término de los logs en una elección
   must: [keeps]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: '(request.last_term, request.length) >= (node.term_at(len(node.log)), len(node.log))'
       with: request.last_term >= node.term_at(len(node.log))
@@ -259,6 +279,8 @@
     en: appends entries without comparing the one before them
     es: añade entradas sin comparar la que las precede
   must: [keeps]
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: ' or node.term_at(request.start) != request.previous_term'
       with: ''
@@ -303,6 +325,8 @@
     en: serves reads only on the leader
     es: atiende lecturas solo en el líder
   must: [catches-up]
+  mark: 90
+  loses: { catches-up: 10 }
   edits:
     - replace: '            values = {'
       with: "            if node.role != \"leader\":\n                context.abort(grpc.StatusCode.UNAVAILABLE, \"not the leader\")\n            values = {"

@@ -14,6 +14,8 @@
     en: sends nothing to its followers
     es: no envía nada a sus seguidores
   must: [minimum, available, catches-up]
+  mark: 20
+  loses: { minimum: 36, available: 16, catches-up: 28 }
   skips: subject
   edits:
     - replace: json.loads(os.environ["SEGUIDORES"]) if ES_LIDER else []
@@ -35,6 +37,8 @@
     en: stops sending a write once it has the minimum of confirmations
     es: deja de enviar una escritura al alcanzar el mínimo de confirmaciones
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: sum(pool.map(
       with: any(map(
@@ -46,6 +50,8 @@
     en: sends each write once, and never again
     es: envía cada escritura una sola vez y nunca la reenvía
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: len(log) - request.body["start"]
       with: '0'
@@ -68,6 +74,8 @@
     en: sends missed writes only along with the next one
     es: envía las escrituras perdidas solo junto con la siguiente
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: replicate(node_url, body["length"])
       with: pass
@@ -90,6 +98,8 @@
     en: takes a follower that does not respond for one that confirms
     es: toma por confirmación el silencio de un seguidor
   must: [minimum]
+  mark: 64
+  loses: { minimum: 36 }
   edits:
     - replace: return status == 200
       with: return status != 500
@@ -99,6 +109,8 @@
     en: counts a follower that has refused a write because of a gap
     es: cuenta a un seguidor que rechazó una escritura por tener un hueco
   must: [minimum]
+  mark: 64
+  loses: { minimum: 36 }
   edits:
     - replace: return replicate(follower, body["length"])
       with: return True
@@ -108,6 +120,8 @@
     en: computes the minimum from the followers that respond to heartbeats
     es: calcula el mínimo con los seguidores que responden a los heartbeats
   must: [minimum]
+  mark: 64
+  loses: { minimum: 36 }
   edits:
     - replace: "log = load()\n"
       with: "log = load()\nsilent = {}\n"
@@ -136,6 +150,8 @@
     en: accepts /escribir on a follower
     es: acepta /escribir en un seguidor
   must: [minimum]
+  mark: 64
+  loses: { minimum: 36 }
   edits:
     - replace: 'if not ES_LIDER:'
       with: 'if False:'
@@ -145,6 +161,8 @@
     en: logs a write that it refuses with a 403
     es: registra una escritura que rechaza con un 403
   must: [minimum]
+  mark: 64
+  loses: { minimum: 36 }
   edits:
     - replace: "    if not ES_LIDER:\n"
       with: "    if not ES_LIDER:\n        append(request.body)\n"
@@ -154,6 +172,8 @@
     en: accepts /replicar on the leader
     es: acepta /replicar en el líder
   must: [minimum]
+  mark: 64
+  loses: { minimum: 36 }
   edits:
     - replace: "    if ES_LIDER:\n"
       with: "    if False:\n"
@@ -163,6 +183,8 @@
     en: responds 403 to a write that it has logged, but that lacks confirmations
     es: responde 403 a una escritura que registró, pero a la que le faltan confirmaciones
   must: [minimum]
+  mark: 64
+  loses: { minimum: 36 }
   edits:
     - replace: return 500,
       with: return 403,
@@ -216,6 +238,8 @@
     en: sends a heartbeat only every 20 s
     es: envía un heartbeat solo cada 20 s
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: web.every(2,
       with: web.every(20,
@@ -225,6 +249,8 @@
     en: sends one missed write with each heartbeat
     es: envía una sola escritura perdida con cada heartbeat
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: replicate(node_url, body["length"])
       with: 'web.send(node_url, "/replicar", {"start": body["length"], "entries": [log[body["length"]]]})'
@@ -234,6 +260,8 @@
     en: stops checking on a follower after ten missed heartbeats
     es: deja de consultar a un seguidor tras diez heartbeats sin respuesta
   must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: "log = load()\n"
       with: "log = load()\nmissed = []\n"

@@ -32,7 +32,7 @@ export function programsOf(unit: string, { items }: Rubric): readonly UnitProgra
 }
 
 export function expectationOf({ model }: Family, { name }: Mistake): Expectation {
-  const { must, may = [], mark, loses = {} } = catalogueMarks[model]![name]!;
-  const losses: Losses = { must, may };
+  const { must, mark, loses = {} } = catalogueMarks[model]![name]!;
+  const losses: Losses = { must, may: [] };
   return mark === undefined ? { name, losses } : { name, losses, measured: { mark, loses } };
 }
