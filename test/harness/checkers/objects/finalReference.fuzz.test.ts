@@ -12,6 +12,7 @@ import {
   lastPerNodeRef,
   lostValueRef,
   quietRoundsRef,
+  totalsRef,
 } from './finalReference.ts';
 import { boundsRef } from './reference.ts';
 
@@ -202,15 +203,16 @@ describe('final-state checkers agree with their definitions', () => {
         const { spec } = menuOf('counter');
         const last = lastPerNodeRef(finalReadsOf(own, spec));
         const allResponded = !hasSilentNodeRef(own, onKey(failed, key), spec);
-        const isWrong = (read: OpRecord, binds: boolean): boolean => {
-          const [least, most] = boundsRef(amountsOf(own), read, () => binds);
-          const seen = (read.answer ?? 0) as number;
-          return seen < least || seen > most;
+        const totals = totalsRef(amountsOf(own));
+        const seenBy = (read: OpRecord): number => (read.answer ?? 0) as number;
+        const mayLag = (read: OpRecord): boolean => {
+          const [least, most] = boundsRef(amountsOf(own), read, () => false);
+          return seenBy(read) >= least && seenBy(read) <= most;
         };
         return (
           last.length > 0 &&
-          last.every((read) => isWrong(read, true)) &&
-          (allResponded || last.every((read) => isWrong(read, false)))
+          last.every((read) => !totals.includes(seenBy(read))) &&
+          (allResponded || !last.some(mayLag))
         );
       });
       assert.equal(verdict.valid === false, lost);

@@ -178,3 +178,13 @@ function causalityRef(records: readonly OpRecord[]): (later: OpRecord, earlier: 
   };
   return (later, earlier) => reached(earlier).has(later);
 }
+
+/** What a counter can hold after these updates: all that were acknowledged, and any choice of the others. */
+export function totalsRef(moves: readonly (readonly [OpRecord, number])[]): readonly number[] {
+  let totals = [0];
+  for (const [{ isOk }, amount] of moves) {
+    const withMove = totals.map((total) => total + amount);
+    totals = isOk ? withMove : [...totals, ...withMove];
+  }
+  return totals;
+}
