@@ -20,7 +20,8 @@ interface Watched {
 
 /**
  * A compacted log never again holds all that is committed. So a sign is void if the log ends at a later commit index in the end.
- * A follower's commit index may lag, so it is also enough that its log starts where another does that ends so.
+ * A follower's commit index may lag, so it is also enough that its log starts where another does that ends so and has never shown a
+ * sign. A log with a sign vouches for no other, since its commit index may lag by just as many entries as all have dropped.
  */
 export function compactionSigns(samples: readonly Sample[]): CompactionSigns {
   const nodes = new Map<NodeId, Watched>();
@@ -32,14 +33,16 @@ export function compactionSigns(samples: readonly Sample[]): CompactionSigns {
     nodes.set(node, { terms, commit, highestCommit, signAt: isSign ? highestCommit : before?.signAt });
   }
   const last = [...nodes.values()];
-  const recovered = last.filter(({ terms, commit, signAt = 0 }) => commit > signAt && commit <= terms.last);
-  const exact = recovered.filter(({ terms, commit }) => commit === terms.last);
-  const whole = recovered.filter((each) =>
-    exact.some((other) => other === each || startTogether(each.terms, other.terms)),
-  );
+  const endsAtCommit = ({ terms, commit }: Watched): boolean => commit === terms.last;
+  const witnesses = last.filter((each) => each.signAt === undefined && endsAtCommit(each));
+  const isInDoubt = (each: Watched): boolean => {
+    if (each.signAt === undefined) return false;
+    if (each.commit <= each.signAt) return true;
+    return !endsAtCommit(each) && !witnesses.some((witness) => startTogether(each.terms, witness.terms));
+  };
   return {
     endsShort: last.some(({ terms, commit }) => terms.last < commit),
-    hasAny: last.some((each) => each.signAt !== undefined && !whole.includes(each)),
+    hasAny: last.some(isInDoubt),
   };
 }
 
@@ -50,7 +53,10 @@ function mayHaveMoved(before: Terms, after: Terms): boolean {
   return one === undefined || one.first !== other?.first || before.at(1) !== after.at(1);
 }
 
-/** A term starts at the same index in every log. So two logs have dropped equally many entries if it also has the same place in both. */
+/**
+ * A term starts at the same index in every log. So two logs have dropped equally many entries if it also has the same place in both.
+ * A log with a single term cannot show that.
+ */
 function startTogether(one: Terms, other: Terms): boolean {
   const second = one.runs[1];
   return other.runs.slice(1).some(({ first, term }) => first === second?.first && term === second.term);

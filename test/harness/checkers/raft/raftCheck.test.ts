@@ -313,6 +313,18 @@ describe('the limits of what samples prove', () => {
     "the same, if its log starts unlike the leader's": [
       [...shrinks, follower(1, 2, logOf(3, 1, 2, 2, 2)), leader(2, 2, logOf(5, 1, 1, 2, 2, 2))],
     ],
+    'logs that are all compacted alike, by as many entries as the leader has yet to commit': [
+      [
+        ...[logOf(4, 1, 1, 1, 2), logOf(4, 1, 2)].flatMap((log) => [
+          leader(1, 2, log),
+          follower(2, 2, log),
+          follower(3, 2, log),
+        ]),
+        leader(1, 2, logOf(7, 1, 2, 2, 2, 2, 2)),
+        follower(2, 2, logOf(6, 1, 2, 2, 2, 2, 2)),
+        follower(3, 2, logOf(6, 1, 2, 2, 2, 2, 2)),
+      ],
+    ],
     'an incomplete leader that commits nothing, if a term starts where it did': [
       [follower(2, 2, logOf(2, 1, 2)), leader(1, 2, logOf(3, 1, 2, 2)), leader(2, 3, logOf(2, 1, 2, 3, 3))],
       'lacks entry 3',
