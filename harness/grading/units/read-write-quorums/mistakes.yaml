@@ -303,7 +303,7 @@
     - replace: '{"ONE": 1, "ALL": len(peers) + 1}.get(level, quorum)'
       with: quorum
 
-# Unlike the last, the next six make a read and a write miss each other. So they return stale values, which `reads` promises against.
+# Unlike the previous one, the next six make a read and a write miss each other. So they return stale values, which `reads` promises against.
 - name: ignores-read-level
   description:
     en: uses R for a read at every level

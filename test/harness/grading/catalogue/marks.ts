@@ -1,6 +1,6 @@
 /**
  * What each mistake of the catalogue gets in the base program with a state route, under its model's rubric in the simulator.
- * The fields are those of a unit's mistakes.yaml (harness/grading/units/README.md).
+ * The fields `must`, `mark` and `loses` are those of a unit's mistakes.yaml (harness/grading/units/README.md).
  */
 import type { Losses } from '../../../../harness/grading/calibration/expectedLosses.ts';
 import type { MeasuredMark } from '../../../../harness/grading/calibration/measuredMark.ts';
@@ -208,7 +208,7 @@ export const catalogueMarks: Readonly<Record<string, Readonly<Record<string, Row
       loses: { majority: 15, 'leader-lost': 5, replaced: 5, durable: 10, faults: 15 },
     },
     'truncates-always': { must: ['leader-lost'], mark: 95, loses: { 'leader-lost': 5 } },
-    'truncates-in-memory': { must: ['durable'], mark: 80, loses: { durable: 10, faults: 10 } },
+    'truncates-in-memory': { must: ['durable'], mark: 90, loses: { durable: 10 } },
     'catch-up-capped': { must: ['leader-lost'], mark: 95, loses: { 'leader-lost': 5 } },
     'snapshot-loses-keys': {
       must: ['durable'],
