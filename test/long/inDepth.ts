@@ -43,6 +43,17 @@ export const filesInDepth: ReadonlyMap<string, readonly string[]> = new Map(
   ]),
 );
 
+/** The files and folders whose tests run real clusters, which need several cores to race. */
+const withRealClusters = [
+  'test/e2e/',
+  'test/harness/bench/processes/',
+  'test/harness/init/',
+  'test/harness/runtime/',
+  'test/harness/targets/submission/',
+  'test/readme.test.ts',
+  'test/recipes.test.ts',
+];
+
 let build: Promise<Build> | undefined;
 
 function unitsOf({ name, tier, variable }: Selection, file: string): readonly Unit[] {
@@ -52,7 +63,7 @@ function unitsOf({ name, tier, variable }: Selection, file: string): readonly Un
     file,
     seconds,
     cores: 1,
-    isPinned: !file.startsWith('test/e2e/'),
+    isPinned: !withRealClusters.some((start) => file.startsWith(start)),
     ...(tier !== 'long' && { isFurther: true }),
     async run() {
       build ??= buildTests([...new Set([...filesInDepth.values()].flat())]);
