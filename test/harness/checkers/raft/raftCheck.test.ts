@@ -306,12 +306,25 @@ describe('the limits of what samples prove', () => {
       [...shrinks, leader(1, 1, logOf(3, 1, 1, 1))],
       'at index 3 .* counts from 1',
     ],
-    "the same, if its commit index lags, but its log starts like a leader's that does not": [
-      [...shrinks, follower(1, 2, logOf(3, 1, 1, 2, 2)), leader(2, 2, logOf(4, 1, 1, 2, 2))],
+    "the same, if its commit index lags only in the end, and its log starts like a leader's that does not": [
+      [
+        ...shrinks,
+        follower(1, 2, logOf(3, 1, 1, 2)),
+        follower(1, 2, logOf(3, 1, 1, 2, 2)),
+        leader(2, 2, logOf(4, 1, 1, 2, 2)),
+      ],
       'at index 3 .* counts from 1',
     ],
+    'the same, if its commit index has always lagged since': [
+      [...shrinks, follower(1, 2, logOf(3, 1, 1, 2, 2)), leader(2, 2, logOf(4, 1, 1, 2, 2))],
+    ],
     "the same, if its log starts unlike the leader's": [
-      [...shrinks, follower(1, 2, logOf(3, 1, 2, 2, 2)), leader(2, 2, logOf(5, 1, 1, 2, 2, 2))],
+      [
+        ...shrinks,
+        follower(1, 2, logOf(3, 1, 2, 2)),
+        follower(1, 2, logOf(3, 1, 2, 2, 2)),
+        leader(2, 2, logOf(5, 1, 1, 2, 2, 2)),
+      ],
     ],
     'logs that are all compacted alike, by as many entries as the leader has yet to commit': [
       [
