@@ -111,14 +111,24 @@ class IntervalReader {
       this.begin(id, fault, op, event);
     if (event.kind === 'node-ready' || event.kind === 'node-not-ready') this.endRestart(op, event);
     if (event.kind === 'power-lost' || event.kind === 'members-changed') {
-      const draft = this.open.get(identityOf(op.f === 'disk-damaged' ? 'disk' : event.fault, fields));
+      const isDamage = op.f === 'disk-damaged';
+      const draft = isDamage ? this.powerLossOf(fields) : this.open.get(identityOf(event.fault, fields));
       if (draft) draft.hasChanged = true;
-      if (op.f === 'disk-damaged') draft?.damage.push(fields);
+      if (isDamage) draft?.damage.push(fields);
     }
     if (event.kind === 'heal') {
       for (const openId of [...this.open.keys()]) this.close(openId, op, event);
       this.noteRestarts([...this.stranded.keys()], undefined, event);
     }
+  }
+
+  /** The fault that did this damage. One that was healed while it took effect has ended before its damage is reported. */
+  private powerLossOf(damage: JsonObject): Draft | undefined {
+    const [node = ''] = nodesIn(damage);
+    return (
+      this.open.get(identityOf('disk', damage)) ??
+      this.drafts.findLast(({ fault, nodes }) => fault === 'disk' && nodes.includes(node))
+    );
   }
 
   private begin(id: string, fault: string, start: Op, event: FaultEvent): void {

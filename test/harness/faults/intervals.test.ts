@@ -37,6 +37,23 @@ describe('the intervals of faults', () => {
     assert.deepEqual(backOf(stop, [30, 'start-kill', again], [40, 'stop-kill', again]), [20, 40]);
   });
 
+  it('give its damage to a power loss that was healed before it reported any', () => {
+    const disk = (entry: number, node: string) => ({ entry, nodes: [node], changed: false });
+    const damage = { node: 'n1', fault: null, entry: null };
+    const intervals = intervalsOf(
+      [10, 'start-disk', disk(0, 'n1')],
+      [20, 'stop-disk', disk(0, 'n1')],
+      [30, 'start-disk', disk(1, 'n1')],
+      [30, 'start-disk', disk(2, 'n2')],
+      [30, 'heal', {}],
+      [30, 'disk-damaged', damage],
+    );
+    assert.deepEqual(
+      intervals.map((interval) => interval.damage),
+      [[], [damage], []],
+    );
+  });
+
   it('give a restart to the last exit or crash of its node, not to an earlier kill', () => {
     const endsOf = (...events: [number, string, Json][]) =>
       intervalsOf([10, 'start-kill', kill], [20, 'stop-kill', kill], ...events).map(({ toNs }) => toNs);
