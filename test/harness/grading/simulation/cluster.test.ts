@@ -42,7 +42,8 @@ describe('grading a cluster in virtual time', () => {
 
   describe("with the nodes' state", () => {
     const faults = item('faults', { random: { simulatedSeeds: 3, faults: [] } });
-    const state = { state: '/state' };
+    // The states that give a forgotten term away are brief, so each has to be proof by itself.
+    const state = { state: { path: '/state', atomic: true } };
 
     // In CI, trials/outcome.test.ts names the invariant, and scoring/owners.test.ts finds its owner.
     itLong('charges an invariant that breaks in an unrelated test to the random item', async () => {

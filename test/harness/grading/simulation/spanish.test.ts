@@ -27,7 +27,7 @@ const studentsOf = (store: Program) => ({
   ...(store === raft && {
     termino: {
       source: store.source,
-      manifest: { env: { TRAITS: 'forgets-term' }, state: '/state' },
+      manifest: { env: { TRAITS: 'forgets-term' }, state: { path: '/state', atomic: true } },
       told: /son ambos líderes/,
     },
   }),
