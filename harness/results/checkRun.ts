@@ -133,7 +133,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   const coded = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
   const checkers = withProbeValues(coded, history, input.observed?.probeWrites);
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
-  const faults = confirmedReports(input.faults, plan.ledger);
+  const faults = confirmedReports(input.faults, plan.ledger, valid === false);
   const failover = failoverReport(input, events);
   const mismatches = input.history.filter(foundAnotherValue).length;
   const situations = situationReports(config, events, plan.ledger);
@@ -251,13 +251,21 @@ function warningsOfFaults(
   ];
 }
 
-/** A history shows only what was attempted, so a fault is effective only if the ledger agrees. */
-function confirmedReports(reports: Results['faults'], ledger: Ledger): Results['faults'] {
+/**
+ * A history shows only what was attempted, so a fault is effective only if the ledger agrees. But a power loss that undid writes is in
+ * doubt only for the files that it spared, and those can explain a pass, not a violation.
+ */
+function confirmedReports(
+  reports: Results['faults'],
+  ledger: Ledger,
+  isViolated: boolean,
+): Results['faults'] {
   return Object.fromEntries(
-    Object.entries(reports).map(([fault, report]) => [
-      fault,
-      { ...report, effective: report.effective && tookEffect(fault, ledger) },
-    ]),
+    Object.entries(reports).map(([fault, report]) => {
+      const hasUndoneWrites = (report.undoneBytes ?? 0) > 0;
+      const isConfirmed = tookEffect(fault, ledger) || (isViolated && hasUndoneWrites);
+      return [fault, { ...report, effective: report.effective && isConfirmed }];
+    }),
   );
 }
 

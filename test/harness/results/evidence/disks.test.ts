@@ -6,6 +6,8 @@ import type { DiskWrites } from '../../../../harness/contract/runtime.ts';
 import { faultReports } from '../../../../harness/faults/faultReports.ts';
 import { diskAssumptions, diskGap } from '../../../../harness/results/evidence/disks.ts';
 import { english } from '../../../english.ts';
+import { defaultConfig } from '../../run/defaultConfig.ts';
+import { event, fault, heal, read, resultsOf, write } from './runs.ts';
 
 type Count = Partial<DiskWrites> & { readonly node?: string };
 
@@ -81,6 +83,22 @@ describe('the evidence that power loss reached the data', () => {
     const gap = diskGap(faultEventsIn(historyOf([{ spared: files }])))!;
     assert.deepEqual(english(gap), { code: 'no-fault', text: gap.text, faults: ['disk'], files });
     assert.match(localized(gap, 'es').text, /no alcanzó a a, b, c y otros archivos/);
+  });
+
+  it('is not needed to call it effective, if it undid writes in a run with a violation', () => {
+    const outcomeOf = (lastRead: number | null, undoneBytes: number): unknown => {
+      const spared = event('disk-writes', { node: 'n1', spared: ['db-shm'] });
+      const disk = { injected: 1, unavailable: 0, activeMs: 300, leaderHit: 0, effective: true, undoneBytes };
+      const { valid, faults } = resultsOf([write(1), read(1), fault('disk'), spared, heal, read(lastRead)], {
+        config: { ...defaultConfig, faults: ['disk'] },
+        faults: { disk },
+        observed: { ordered: { 'power-lost': 1 }, applied: { 'power-lost': 1 } },
+      });
+      return [valid, faults['disk']?.effective];
+    };
+    assert.deepEqual(outcomeOf(null, 9), [false, true]);
+    assert.deepEqual(outcomeOf(null, 0), [false, false]);
+    assert.deepEqual(outcomeOf(1, 9), ['unknown', false]);
   });
 
   it("is reported as the sum of each node's last counts", () => {
