@@ -48,6 +48,7 @@ const withRealClusters = [
   'test/e2e/',
   'test/harness/bench/processes/',
   'test/harness/init/',
+  'test/harness/results/evidence/registries.test.ts',
   'test/harness/runtime/',
   'test/harness/targets/submission/',
   'test/readme.test.ts',

@@ -86,12 +86,14 @@ function verdictsOf(plan: TrialPlan, run: Simulated): readonly Validity[] {
 }
 
 async function verdictOnProcesses(fault: string, performed: typeof harmless): Promise<Validity> {
+  // After a restart of all nodes, nothing is served until they are up and have elected a leader.
+  const faultInterval = fault === 'restart-all' ? 4 : 1;
   const plan = await planTest({
     model: 'raft',
     nodes: 3,
     faults: fault,
-    timeLimit: 3,
-    faultInterval: 1,
+    timeLimit: 3 * faultInterval,
+    faultInterval,
     rate: 30,
     seed: 1,
   });
