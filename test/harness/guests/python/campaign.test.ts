@@ -88,7 +88,7 @@ describe('sim with a Python program', function () {
       const [first, second] = [await sim('--submission', folder), await sim('--submission', folder)];
       const [hash = 'no hash'] = /^hash \w+$/m.exec(first.stdout) ?? [];
       assert(second.stdout.includes(hash), first.stdout + first.stderr + second.stdout);
-      assert.match(first.stdout, /1 simulated run \(one per seed\), [1-9]\d+ operations/);
+      assert.match(first.stdout, /\b1 seed, [1-9]\d+ operations/);
       assert.doesNotMatch(first.stdout, /did not repeat/);
     });
   });
