@@ -1,12 +1,19 @@
 import assert from 'node:assert/strict';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { message, withCoded } from '../../../harness/contract/messages/index.ts';
-import { stallKind, type GapCode, type Results } from '../../../harness/contract/results.ts';
+import { unknownReply } from '../../../harness/contract/operationError.ts';
+import {
+  stallKind,
+  type GapCode,
+  type InternalFailure,
+  type Results,
+} from '../../../harness/contract/results.ts';
 import { claimsToSurvive, claimsToSurviveAll } from '../../../harness/faults/survival.ts';
 import { withoutFailure } from '../../../harness/results/internalFailure.ts';
 import { judge, judgement, type JudgedPlan } from '../../../harness/results/judge.ts';
 import { decidingVerdicts, standingOf, type Standing } from '../../../harness/results/standing.ts';
-import { call, fault, heal, read, times, write, type Step } from './evidence/runs.ts';
+import { replyPatternsIn } from '../../../harness/targets/submission/replyPatterns.ts';
+import { call, event, fault, heal, read, times, write, type Step } from './evidence/runs.ts';
 import {
   crash,
   judged,
@@ -18,6 +25,7 @@ import {
   sampled,
   seedPlan,
   twoLeaders,
+  untestable,
   working,
   type RunName,
 } from './recordedRuns.ts';
@@ -129,6 +137,28 @@ describe('the judge', () => {
     }
   });
 
+  it('gives the disturbance as the gap in the checks of a program that could not be tested', () => {
+    const plan = { ...runPlan(), claim: { guarantees: ['linearizable'], because: '' } } as const;
+    const disturbances = [{ kind: 'suspended', timeNs: 0, lengthMs: 20_000 }] as const;
+    const run = { ...untestable('start'), disturbances };
+    const { results, outcome } = judgement(plan, run, { budget: nodeBudget(100_000) });
+    assert.deepEqual([codesOf(results), outcome.plan.gaps], [['disturbed'], results.gaps]);
+  });
+
+  it('withholds a pass if a reply that could not be read may hide a violation', () => {
+    const replyPatterns = replyPatternsIn('adapter.mjs', 'const replies = {\n  found: [/^<value>$/],\n};')!;
+    const observed = { ordered: {}, applied: {}, linkMessages: 1, replyPatterns };
+    const verdictWith = (reply: string, last = 2) => {
+      const unread = read(null, { error: `503 ${unknownReply(reply)}` });
+      const steps = [...working, write(2), unread, heal, read(last)];
+      const results = judged(recorded(steps, { observed }), seedPlan());
+      return [results.valid, ...codesOf(results)];
+    };
+    assert.deepEqual(verdictWith('1 (cached)'), ['unknown', 'unread-replies']);
+    assert.deepEqual(verdictWith('2 (cached)'), [true]);
+    assert.deepEqual(verdictWith('1 (cached)', 1), [false]);
+  });
+
   it('does not judge the responses of a program that misunderstood its requests', () => {
     const { valid, reasons, guarantee, operations, faults, warnings } = judged(runs.notUnderstood);
     assert.deepEqual(
@@ -195,6 +225,28 @@ describe('the judge', () => {
         judged(run).warnings.filter((warning) => !warning.includes('the leader')),
         expected,
       );
+  });
+
+  it('does not repeat in warnings the error of a node that fails on its own files', () => {
+    const exit = (node: string) => event('node-exited', { node, why: 'bad checksum' });
+    const failedStart = (notStarted: string[], ...problems: string[]) =>
+      event('stop-kill', { notStarted, problems });
+    const steps = [
+      ...working,
+      exit('n2'),
+      exit('n3'),
+      failedStart(['n2'], 'start: n2 alone'),
+      failedStart(['n2', 'n3'], 'start: n2 too', 'start: n3 too'),
+      failedStart(['n2'], 'start: n2 again', 'link: denied'),
+    ];
+    const warningsWith = (failure: InternalFailure) =>
+      judged(recorded(steps, { failure }), seedPlan()).warnings;
+    const repeating = ['node n2 exited on its own: bad checksum', 'a restart failed: n2 alone'];
+    const kept = warningsWith({ ...crash, failedOnFiles: ['n2'] });
+    assert.deepEqual(
+      warningsWith(crash).filter((warning) => !kept.includes(warning)),
+      repeating,
+    );
   });
 
   it('says whether the state was seen, and what it was checked for', () => {

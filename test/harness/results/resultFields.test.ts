@@ -43,6 +43,15 @@ describe('the results of a run', () => {
     assert.deepEqual(situations, { 'leader-crashes': { tried: 0, arose: 0 } });
   });
 
+  it('say what was left untested, unless they are brief or those of a test function', () => {
+    const model = { nodesDefault: 5, workloads: [], options: [], survives: () => ['pauses'] as const };
+    const untested = (more: Partial<CheckRunInput>) =>
+      resultsOf(steps, { model, ...more }).untested?.map(({ what, how }) => `${what}: ${how}`);
+    assert.deepEqual(untested({}), ['paused nodes: --faults pause']);
+    assert.equal(untested({ isBrief: true }), undefined);
+    assert.equal(untested({ workload: { ...register, isTestFunction: true } }), undefined);
+  });
+
   it('say how a test function ended', () => {
     const ending = { outcome: 'failed', place: 'a.js:1' };
     assert.deepEqual(resultsOf([...steps, event('test-ended', ending)]).testEnding, ending);

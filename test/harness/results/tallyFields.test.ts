@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { Tally, type Summary } from '../../../harness/campaign/trials/tally.ts';
 import type { Trial } from '../../../harness/campaign/trials/trial.ts';
 import { message, withCoded } from '../../../harness/contract/messages/index.ts';
+import type { Traffic } from '../../../harness/contract/results.ts';
 
 const passed = { profile: '', kind: null, explanation: '', unknown: null, vacuous: false };
 
@@ -47,6 +48,19 @@ describe("a campaign's summary", () => {
       assert.deepEqual(summaryOf(one, {}, other)[field], expected);
       assert.equal(field in summaryOf({}), false);
     });
+
+  it('shows the traffic of the first seed that missed a threshold or its challenge, or else of the first', () => {
+    const measured = { messagesPerOperation: 1, spreadMs: null, availability: 1 };
+    const seedShown = (more: Partial<Traffic>): number | undefined => {
+      const later = { traffic: { ...measured, ...more } };
+      return summaryOf({}, { traffic: measured }, later, later).traffic?.seed;
+    };
+    const challenge = { name: '3d', title: 'Efficient Broadcast', isSolved: false };
+    assert.equal(seedShown({ missed: ['too many messages'] }), 3);
+    assert.equal(seedShown({ challenge }), 3);
+    assert.equal(seedShown({ challenge: { ...challenge, isSolved: true } }), 2);
+    assert.equal(seedShown({ challenge: { ...challenge, unmet: ['--time-limit 20'] } }), 2, 'not attempted');
+  });
 
   it('does not say what never ran if a failure ended a seed early', () => {
     assert.equal(summaryOf(ran('100'), { outcome: 'failed', kind: 'crash' }).neverRan, undefined);

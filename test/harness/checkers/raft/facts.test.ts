@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
+import { compactionSigns } from '../../../../harness/checkers/raft/compaction.ts';
 import { NodeFacts, type Sample } from '../../../../harness/checkers/raft/facts.ts';
 import { Terms } from '../../../../harness/checkers/raft/terms.ts';
 import type { RaftState } from '../../../../harness/contract/trace.ts';
@@ -48,6 +49,51 @@ describe('samples that may be torn', () => {
     assert.deepEqual(log, { terms: Terms.of([1], 1), end: 3, committed: 1, isCurrent: true });
     for (const fact of [agreed(state, {}), agreed({}, state)]) assert.equal(fact.log, undefined);
   });
+});
+
+describe('a view that becomes shorter than what its node has committed', () => {
+  /** The node commits three entries in term 1, and then shows two, with each of these terms. */
+  function committedAfter(...terms: number[]) {
+    const { add } = watched(false);
+    for (const ms of [0, 100]) add(ms, { term: 1, commit: 3, log: [1, 1, 1] });
+    const facts = terms.map((term, at) => add(200 + 100 * at, { term, commit: 3, log: [1, 1] }));
+    return facts.at(-1)?.log?.committed;
+  }
+
+  it('still owes those entries in the same term', () => assert.equal(committedAfter(1, 1), 3));
+  it('owes only what it shows in a later term', () => assert.equal(committedAfter(2, 2), 2));
+  it('owes only what it shows while its term is in doubt', () => assert.equal(committedAfter(2), 2));
+});
+
+describe('a log that was once short, and whose commit index lags in the end', () => {
+  const sample = (node: number, commit: number, ...log: number[]): Sample => ({
+    node: nodeId(node),
+    life: 0,
+    askedNs: 0,
+    timeNs: 0,
+    role: undefined,
+    term: undefined,
+    vote: undefined,
+    commit,
+    terms: Terms.of(log, 1),
+  });
+  const [short, whole, lagging] = [sample(1, 2, 1), sample(1, 3, 1, 1, 2), sample(1, 3, 1, 1, 2, 2)];
+  const peer = sample(2, 4, 1, 1, 2, 2);
+  const mayBeCompacted = (...samples: Sample[]): boolean => compactionSigns([short, ...samples]).hasAny;
+
+  it('is whole if it has looked so, and a whole log starts its second term at the same place', () => {
+    assert.equal(mayBeCompacted(whole, lagging, peer), false);
+  });
+
+  const doubts: Readonly<Record<string, readonly Sample[]>> = {
+    'it has never looked whole': [lagging, peer],
+    "the other's commit index lags too": [whole, lagging, sample(2, 3, 1, 1, 2, 2)],
+    'the other starts that term elsewhere': [whole, lagging, sample(2, 5, 1, 1, 1, 2, 2)],
+    'the other starts another term there': [whole, lagging, sample(2, 4, 1, 1, 3, 3)],
+    'it has a single term': [sample(1, 3, 1, 1, 1), sample(1, 3, 1, 1, 1, 1), sample(2, 5, 1, 1, 1, 1, 2)],
+  };
+  for (const [name, samples] of Object.entries(doubts))
+    it(`may be compacted if ${name}`, () => assert.equal(mayBeCompacted(...samples), true));
 });
 
 describe('a leader that shows a new term', () => {

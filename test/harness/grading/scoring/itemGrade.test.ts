@@ -6,6 +6,7 @@ import {
   type GradedTrial,
   type TrialOutcome,
 } from '../../../../harness/contract/grading.ts';
+import { inEveryLanguage, message } from '../../../../harness/contract/messages/index.ts';
 import {
   blockedItem,
   brokenItem,
@@ -14,6 +15,7 @@ import {
   isDecided,
   unimplementedItem,
   withheldItem,
+  withPointsLeft,
 } from '../../../../harness/grading/scoring/itemGrade.ts';
 
 const item = (policy?: Policy): RubricItem => ({
@@ -119,6 +121,27 @@ describe('the points of an item', () => {
     assert.equal(graded({ atLeast: 2 }, 'held', 'violated', 'held'), '10 passed');
     assert.equal(graded({ atLeast: 2 }, 'held', 'violated', 'violated'), '0 failed: violated');
     assert.equal(graded({ atLeast: 1 }, 'held', 'undecided'), '10 passed');
+  });
+});
+
+describe('a failed item that keeps points', () => {
+  const note = inEveryLanguage(message('promise.paid-in-part'));
+
+  it('gives its reason and then the explanation, both in each language', () => {
+    const reason = message('all-fell-silent');
+    const { en, es } = inEveryLanguage(reason);
+    const { points, why } = withPointsLeft(brokenItem(item(), reason), 0.1 + 0.2);
+    assert.deepEqual([points, why], [0.3, { en: `${en}. ${note.en}`, es: `${es}. ${note.es}` }]);
+  });
+
+  it('does not repeat the full stop of a reason', () => {
+    const { why } = withPointsLeft(unimplementedItem(item(), { en: 'No a.js.', es: 'Falta a.js' }), 1);
+    assert.deepEqual(why, { en: `No a.js. ${note.en}`, es: `Falta a.js. ${note.es}` });
+  });
+
+  it('gets no explanation if they round to nothing', () => {
+    const lost = brokenItem(item(), 'x');
+    assert.deepEqual(withPointsLeft(lost, 0.004), lost);
   });
 });
 

@@ -102,3 +102,17 @@ describe('a list of graded seeds', () => {
     assert.deepEqual(english(verdictOfTest(findingsOf(['noFault'])[0]!)), held);
   });
 });
+
+describe('a simulated directed test', () => {
+  const verdictOf = (name: RunName) => english(verdictOfTest(findingsOf([name])[0]!));
+
+  it('fails by a violation, or if the system did not recover', () => {
+    for (const name of ['stale', 'stuck'] as const)
+      assert.deepEqual(verdictOf(name), { kind: 'failed', at: 0 }, name);
+  });
+
+  it('is left to real processes if it was cut short, or had too little to check', () => {
+    assert.equal(verdictOfTest(findingsOf(['noWrite'])[0]!).kind, 'undecided');
+    assert.deepEqual(verdictOf('abandoned'), { kind: 'undecided', why: 'a message loop', at: 0 });
+  });
+});

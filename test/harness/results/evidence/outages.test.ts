@@ -1,10 +1,10 @@
 /** Nodes that crash, restart slowly or only throw, and writes that stop by themselves. */
 import { message } from '../../../../harness/contract/messages/index.ts';
 import { restartGap } from '../../../../harness/results/evidence/restarts.ts';
-import { silenceGap, silenceWarnings } from '../../../../harness/results/evidence/silentNodes.ts';
+import { hangGap, silenceGap, silenceWarnings } from '../../../../harness/results/evidence/silentNodes.ts';
 import { writeGap } from '../../../../harness/results/evidence/writes.ts';
-import { event, fault, read, times, type Step } from './runs.ts';
-import { columns, recorded, table } from './scenes.ts';
+import { event, fault, read, times, write, type Step } from './runs.ts';
+import { columns, config, recorded, sceneOf, table, unfinished, without } from './scenes.ts';
 
 const miss = read(null, { error: 'timeout' });
 const misses = times(3, miss);
@@ -84,6 +84,28 @@ describe('operations that throw', () => {
       ],
       ['get none if it also timed out', [fell], read(1), thrown, miss],
     ],
+  );
+});
+
+describe('nodes that hang in a run without writes', () => {
+  const hung = [read(1), misses];
+  const atSecond = [read(1, { node: 'n2' }), times(3, read(null, { node: 'n2', error: 'timeout' }))];
+  const gap = (...nodes: string[]) => ({ code: 'no-response', text: message('all-fell-silent'), nodes });
+  table(
+    (steps) => hangGap(sceneOf(steps)),
+    [
+      ['leave a gap if all did', gap('n1', 'n2'), ...hung, ...atSecond],
+      ['leave one although a request is still open', gap('n1'), ...hung, unfinished(miss)],
+      ['leave one although a request names no node', gap('n1'), ...hung, without('node', miss)],
+      ['leave none if another node still responds', undefined, ...hung, read(1, { node: 'n2' })],
+      ['leave none if they recover', undefined, ...hung, read(1)],
+      ['are not inferred from requests that name no node', undefined, without('node', misses)],
+      ['are left to the final reads once there is a write', undefined, write(1), ...hung],
+    ],
+  );
+  table(
+    (steps) => hangGap(sceneOf(steps, { run: { config: { ...config, test: 'failover' } } })),
+    [["are left to a directed test's own steps", undefined, ...hung]],
   );
 });
 

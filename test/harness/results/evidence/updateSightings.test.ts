@@ -36,6 +36,15 @@ describe('a first update', () => {
     ['of 0 is not seen in null', missed, times(3, write(0)), nothing],
   ]);
 
+  it('is missed after a single write in a directed test, but only after three in a test function', () => {
+    const directed = { config: { ...config, test: 'failover' }, workload: {} };
+    const ofFunction = { ...directed, workload: { isTestFunction: true } } as const;
+    const once = [write(1), nothing];
+    assertSame(sightings({ run: directed })(once), [unseen('first', message('no-written-value'))]);
+    assertSame(sightings({ run: ofFunction })(once), []);
+    assertSame(sightings({ run: ofFunction })([three, nothing]), missed);
+  });
+
   it('is seen in any read without a built-in spec', () => {
     for (const spec of [undefined, { ...register }])
       assertSame(sightings({ spec })([three, nothing]), [seen('first')]);
