@@ -15,7 +15,9 @@ import { cpuSecondsOf } from './stages.ts';
 
 const sampleSize = Number(process.env['ORDEAL_MUTANTS'] ?? 100);
 const seed = process.env['ORDEAL_MUTANT_SEED'] ?? '1';
-const mutantsPerUnit = 20;
+const releaseSampleSize = 20;
+/** A unit tries that many, or half of them if it would be expected to take longer than this. A single survivor can take a minute. */
+const unitSecondsMax = 200;
 const caughtShareMin = 0.9;
 /** A mutant that makes the tests this many times slower is taken to loop forever, which they would notice. */
 const slowdownMax = 10;
@@ -38,7 +40,7 @@ export const mutationUnits: readonly Unit[] = [
   ...pooled(
     'tests catch mutants of all areas',
     caughtShareMin,
-    areas.map((area) => unitOf(area, 0, mutantsPerUnit)),
+    areas.flatMap((area) => unitsOf(area, 0, releaseSampleSize)),
   ),
   ...areas.flatMap((area) =>
     pooled(`tests catch mutants of the ${area.name}`, caughtShareMin, furtherUnits(area)),
@@ -46,10 +48,14 @@ export const mutationUnits: readonly Unit[] = [
 ];
 
 function furtherUnits(area: Area): readonly Unit[] {
-  const end = mutantsPerUnit + sampleSize;
+  return unitsOf(area, releaseSampleSize, releaseSampleSize + sampleSize).map(further);
+}
+
+function unitsOf(area: Area, start: number, end: number): readonly Unit[] {
+  const isSlow = unitOf(area, 0, releaseSampleSize).seconds > unitSecondsMax;
+  const size = isSlow ? releaseSampleSize / 2 : releaseSampleSize;
   const units: Unit[] = [];
-  for (let start = mutantsPerUnit; start < end; start += mutantsPerUnit)
-    units.push(further(unitOf(area, start, Math.min(start + mutantsPerUnit, end))));
+  for (let from = start; from < end; from += size) units.push(unitOf(area, from, Math.min(from + size, end)));
   return units;
 }
 
