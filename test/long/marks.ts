@@ -30,17 +30,17 @@ const limitSeconds = 900;
 
 /** The mean duration of a grading on one core, by unit or by model of the catalogue. */
 const gradingSeconds: Readonly<Record<string, number>> = {
-  election: 50,
-  'g-counter': 22,
-  'read-write-quorums': 34,
-  'storage-node': 28,
+  election: 75,
+  'g-counter': 30,
+  'read-write-quorums': 50,
+  'storage-node': 34,
   'vector-clocks': 28,
-  causal: 35,
+  causal: 59,
   crdt: 30,
-  eventual: 35,
-  'leader-follower': 35,
-  quorum: 35,
-  raft: 35,
+  eventual: 51,
+  'leader-follower': 80,
+  quorum: 54,
+  raft: 100,
 };
 
 /**

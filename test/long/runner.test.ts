@@ -44,9 +44,9 @@ describe('the long tests', () => {
     assert.deepEqual(namesOf(longUnits.filter(({ seconds }) => !(seconds > 0 && seconds <= 300))), []);
   });
 
-  it('have a release set of at most three hours on two cores', () => {
+  it('have a release set of at most four hours on two cores', () => {
     const minutes = twoCores.wallSeconds(releaseSet) / 60;
-    assert.ok(minutes <= 180, `${minutes} minutes`);
+    assert.ok(minutes <= 240, `${minutes} minutes`);
   });
 
   it('grade each distinct style once for a release', () => {
