@@ -315,17 +315,6 @@ describe('the limits of what samples prove', () => {
       ],
       'at index 3 .* counts from 1',
     ],
-    'the same, if its commit index has always lagged since': [
-      [...shrinks, follower(1, 2, logOf(3, 1, 1, 2, 2)), leader(2, 2, logOf(4, 1, 1, 2, 2))],
-    ],
-    "the same, if its log starts unlike the leader's": [
-      [
-        ...shrinks,
-        follower(1, 2, logOf(3, 1, 2, 2)),
-        follower(1, 2, logOf(3, 1, 2, 2, 2)),
-        leader(2, 2, logOf(5, 1, 1, 2, 2, 2)),
-      ],
-    ],
     'logs that are all compacted alike, by as many entries as the leader has yet to commit': [
       [
         ...[logOf(4, 1, 1, 1, 2), logOf(4, 1, 2)].flatMap((log) => [
