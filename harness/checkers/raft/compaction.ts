@@ -16,47 +16,44 @@ interface Watched {
   readonly highestCommit: number;
   /** The highest commit index at the latest sign. */
   readonly signAt: number | undefined;
-  /** Since that sign, the log has once ended at a later commit index. */
-  readonly hasLookedWhole: boolean;
 }
 
 /**
  * A compacted log never again holds all that is committed. So a sign is void if the log ends at a later commit index in the end.
- *
- * A follower's commit index may lag in the end. Then it is enough that its log has ended so before, and starts where another does
- * that ends so now. Either alone can be chance, when a commit index lags by just as many entries as were dropped.
+ * A follower's commit index may lag, so it is also enough that its log starts where another does that has never shown a sign. A log
+ * with a sign vouches for no other, since its commit index may lag by just as many entries as all have dropped.
  */
 export function compactionSigns(samples: readonly Sample[]): CompactionSigns {
   const nodes = new Map<NodeId, Watched>();
-  for (const { node, terms, commit } of samples)
-    if (terms !== undefined && commit !== undefined) nodes.set(node, watched(nodes.get(node), terms, commit));
+  for (const { node, terms, commit } of samples) {
+    if (terms === undefined || commit === undefined) continue;
+    const before = nodes.get(node);
+    const highestCommit = Math.max(commit, before?.highestCommit ?? 0);
+    const isSign = terms.last < commit || (before !== undefined && mayHaveMoved(before.terms, terms));
+    nodes.set(node, { terms, commit, highestCommit, signAt: isSign ? highestCommit : before?.signAt });
+  }
   const last = [...nodes.values()];
-  const whole = last.filter(looksWhole);
-  const isCleared = (each: Watched): boolean =>
-    looksWhole(each) || (each.hasLookedWhole && whole.some(({ terms }) => startTogether(each.terms, terms)));
+  const witnesses = last.filter(({ signAt }) => signAt === undefined);
+  const isInDoubt = ({ terms, commit, signAt }: Watched): boolean => {
+    if (signAt === undefined) return false;
+    if (commit <= signAt) return true;
+    return commit !== terms.last && !witnesses.some((witness) => startTogether(terms, witness.terms));
+  };
   return {
     endsShort: last.some(({ terms, commit }) => terms.last < commit),
-    hasAny: last.some((each) => each.signAt !== undefined && !isCleared(each)),
+    hasAny: last.some(isInDoubt),
   };
 }
 
-function watched(before: Watched | undefined, terms: Terms, commit: number): Watched {
-  const highestCommit = Math.max(commit, before?.highestCommit ?? 0);
-  const isSign = terms.last < commit || (before !== undefined && mayHaveMoved(before.terms, terms));
-  if (isSign) return { terms, commit, highestCommit, signAt: highestCommit, hasLookedWhole: false };
-  const now = { terms, commit, highestCommit, signAt: before?.signAt };
-  return { ...now, hasLookedWhole: looksWhole(now) || before?.hasLookedWhole === true };
-}
-
-function looksWhole({ terms, commit, signAt = 0 }: Omit<Watched, 'hasLookedWhole'>): boolean {
-  return commit > signAt && commit === terms.last;
-}
-
-/** A log has not moved if it has only grown, or if its second term starts where it did. */
+/**
+ * A log has not moved if it has only grown, or if its second term starts where it did. Nor has it if the same term starts later,
+ * since dropping entries can only bring it forward.
+ */
 function mayHaveMoved(before: Terms, after: Terms): boolean {
   if (after.last >= before.last && before.firstDifference(after) === undefined) return false;
   const [one, other] = [before.runs[1], after.runs[1]];
-  return one === undefined || one.first !== other?.first || before.at(1) !== after.at(1);
+  if (one === undefined || other === undefined || before.at(1) !== after.at(1)) return true;
+  return one.term === other.term ? other.first < one.first : other.first !== one.first;
 }
 
 /**

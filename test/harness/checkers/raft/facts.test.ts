@@ -81,13 +81,19 @@ describe('a log that was once short, and whose commit index lags in the end', ()
   const peer = sample(2, 4, 1, 1, 2, 2);
   const mayBeCompacted = (...samples: Sample[]): boolean => compactionSigns([short, ...samples]).hasAny;
 
-  it('is whole if it has looked so, and a whole log starts its second term at the same place', () => {
-    assert.equal(mayBeCompacted(whole, lagging, peer), false);
-  });
+  const proofs: Readonly<Record<string, readonly Sample[]>> = {
+    'a log that was never in doubt starts its second term at the same place': [lagging, peer],
+    "the other's commit index lags too": [lagging, sample(2, 3, 1, 1, 2, 2)],
+    'the other has gained entries before that term': [lagging, sample(2, 2, 1, 2), peer],
+  };
+  for (const [name, samples] of Object.entries(proofs))
+    it(`is whole if ${name}`, () => assert.equal(mayBeCompacted(...samples), false));
 
   const doubts: Readonly<Record<string, readonly Sample[]>> = {
-    'it has never looked whole': [lagging, peer],
-    "the other's commit index lags too": [whole, lagging, sample(2, 3, 1, 1, 2, 2)],
+    'the other was short too': [whole, lagging, sample(2, 2, 1), peer],
+    'the other has lost entries before that term': [whole, lagging, sample(2, 3, 1, 1, 1, 2), peer],
+    'the other had another second term elsewhere': [whole, lagging, sample(2, 1, 1, 3), peer],
+    'its commit index has fallen back': [whole, sample(1, 2, 1, 1, 2, 2), peer],
     'the other starts that term elsewhere': [whole, lagging, sample(2, 5, 1, 1, 1, 2, 2)],
     'the other starts another term there': [whole, lagging, sample(2, 4, 1, 1, 3, 3)],
     'it has a single term': [sample(1, 3, 1, 1, 1), sample(1, 3, 1, 1, 1, 1), sample(2, 5, 1, 1, 1, 1, 2)],

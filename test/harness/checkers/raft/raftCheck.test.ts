@@ -317,7 +317,7 @@ describe('the limits of what samples prove', () => {
     ],
     'logs that are all compacted alike, by as many entries as the leader has yet to commit': [
       [
-        ...[logOf(4, 1, 1, 1, 2), logOf(4, 1, 2)].flatMap((log) => [
+        ...[logOf(4, 1, 1, 1, 2), logOf(4, 1, 2), logOf(5, 1, 2, 2, 2)].flatMap((log) => [
           leader(1, 2, log),
           follower(2, 2, log),
           follower(3, 2, log),
