@@ -138,10 +138,11 @@ function namedDetails(kind: string, fields: JsonObject): Details {
   const entry = numberIn(fields['entry']);
   const node = stringIn(fields['node']);
   switch (kind) {
+    // These name no fault if it was healed while it took effect.
     case 'disk-damaged':
-      return { kind: 'power-lost', fault, entry, bytes: numberIn(fields['bytes']) };
+      return { kind: 'power-lost', fault: fault || 'disk', entry, bytes: numberIn(fields['bytes']) };
     case 'disk-intact':
-      return { kind: 'power-lost', fault, entry, bytes: 0 };
+      return { kind: 'power-lost', fault: fault || 'disk', entry, bytes: 0 };
     case 'disk-writes':
       return node === undefined ? { kind: 'other' } : { kind, node, ...diskWritesIn(fields) };
     case 'members-changed':

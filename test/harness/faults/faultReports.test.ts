@@ -33,6 +33,15 @@ describe('the report of a fault', () => {
     });
   });
 
+  it('counts what a power loss undid, although it was healed before it reported that', () => {
+    const ops = history(
+      [100, 'start-disk', { entry: 0, nodes: ['n1'], changed: false }],
+      [100, 'heal', {}],
+      [100, 'disk-damaged', { node: 'n1', bytes: 900, fault: null, entry: null }],
+    );
+    assert.equal(faultReports(ops, { faults: ['disk'] })['disk']?.undoneBytes, 900);
+  });
+
   it('is not effective if operations only completed while it was active', () => {
     const ops = history(
       [50],
