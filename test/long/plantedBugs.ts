@@ -197,7 +197,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
     'context-ignored': found('--set sessions=roaming --workload session --faults slow --fault-interval 1'),
     'lamport-not-advanced-on-receive': found('--workload session --faults slow --fault-interval 1'),
     'applied-vector-not-journaled': found(
-      '--workload session --set keptWrites=1 --faults kill,restart-all --fault-interval 0.7',
+      '--workload session --rate 100 --set keptWrites=1 --set syncInterval=3000 --faults restart-all --fault-interval 0.7',
     ),
     'gap-skipped': found('--set syncInterval=100 --workload session --faults slow,flaky --fault-interval 1'),
     'last-arrival-wins': found('--workload session --faults slow --fault-interval 1'),
