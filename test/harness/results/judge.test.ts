@@ -260,7 +260,7 @@ describe('the judge', () => {
     ]);
   });
 
-  it('lets the target measure traffic only if the links were counted', () => {
+  it('lets the target measure traffic only if the links were counted, or the plan is measured', () => {
     const plan: JudgedPlan = {
       ...runPlan(),
       target: {
@@ -273,6 +273,8 @@ describe('the judge', () => {
     const run = { ...runs.correct, probes: { elections: 1 } };
     const counted = { ...run, linkCounts: { passed: 7 } };
     assert.deepEqual(judged(run, plan).probes, { elections: 1 });
+    assert.deepEqual(judged(run, { ...plan, isMeasured: undefined }).probes, { elections: 1 });
+    assert.deepEqual(judged(run, { ...plan, isMeasured: true }).probes, { elections: 1, cut: 0 });
     assert.deepEqual(judged(counted).probes, { elections: 1, passed: 7 });
     assert.deepEqual(judged(counted, plan).probes, { elections: 1, passed: 7, cut: 0 });
   });

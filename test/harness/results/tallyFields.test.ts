@@ -72,6 +72,12 @@ describe("a campaign's summary", () => {
     assert.deepEqual(caveats, [`2 seeds, first seed 2: ${gaveUp[0]!.text}`]);
   });
 
+  it('says that the leader was unknown, unless some seed has taken each node away', () => {
+    const unknown = withCoded({ caveats: [message('leader-unknown')] });
+    assert.equal(summaryOf(unknown, { failover: { leaderChanges: 1 } }).caveats.length, 1);
+    assert.deepEqual(summaryOf(unknown, { failover: { leaderChanges: 0, servedWithinMs: 900 } }).caveats, []);
+  });
+
   it('counts a vacuous seed that gives no reason, without a caveat', () => {
     const { vacuous, caveats } = summaryOf({}, { outcome: 'vacuous' });
     assert.deepEqual([vacuous, caveats], [1, []]);

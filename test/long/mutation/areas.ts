@@ -18,7 +18,9 @@ export const areas: readonly Area[] = [
     tests: [
       'test/harness/results/{judge,tally,tallyFields,checkRun,resultFields,standing}.test.ts',
       'test/harness/results/{disturbed,hiddenViolation,untested}.test.ts',
+      'test/harness/results/evidence/disks.test.ts',
       'test/harness/grading/trials/outcome.test.ts',
+      'test/workloads/claims.test.ts',
     ],
   },
   {
