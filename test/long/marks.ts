@@ -30,16 +30,16 @@ const limitSeconds = 900;
 
 /** The mean duration of a grading on one core, by unit or by model of the catalogue. */
 const gradingSeconds: Readonly<Record<string, number>> = {
-  election: 75,
-  'g-counter': 30,
-  'read-write-quorums': 50,
-  'storage-node': 34,
-  'vector-clocks': 28,
-  causal: 59,
-  crdt: 30,
-  eventual: 51,
-  'leader-follower': 80,
-  quorum: 54,
+  election: 51,
+  'g-counter': 22,
+  'read-write-quorums': 87,
+  'storage-node': 37,
+  'vector-clocks': 33,
+  causal: 53,
+  crdt: 28,
+  eventual: 41,
+  'leader-follower': 85,
+  quorum: 56,
   raft: 100,
 };
 
@@ -48,8 +48,8 @@ const gradingSeconds: Readonly<Record<string, number>> = {
  * most tests wait until their limit.
  */
 const longGradingSeconds: Readonly<Record<string, number>> = {
-  'raft needs-all': 250,
-  'raft fixed-leader': 170,
+  'raft needs-all': 400,
+  'raft fixed-leader': 240,
 };
 
 interface Grading {

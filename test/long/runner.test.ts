@@ -40,8 +40,10 @@ describe('the long tests', () => {
     assert.match(readFileSync('package.json', 'utf8'), /"test:long": "exec /);
   });
 
-  it('take at most five minutes each', () => {
-    assert.deepEqual(namesOf(longUnits.filter(({ seconds }) => !(seconds > 0 && seconds <= 300))), []);
+  // A mark needs the whole rubric, so a grading cannot be split.
+  it('take at most five minutes each, but for one grading', () => {
+    const slow = longUnits.filter(({ seconds }) => !(seconds > 0 && seconds <= 300));
+    assert.deepEqual(namesOf(slow), ['marks: raft needs-all']);
   });
 
   it('have a release set of at most four hours on two cores', () => {

@@ -15,7 +15,7 @@ import { further, type Unit } from './unit.ts';
 
 /** Rough durations of one directed test, and of a whole grading, or of one of its parts on real processes. */
 const testSeconds = { sim: 3, process: 7 };
-const gradingSeconds = { sim: 65, process: 240 };
+const gradingSeconds = { sim: 50, process: 240 };
 const realParts = 3;
 
 function unitOf(claim: string, variant: Variant, runtime: Runtime): Omit<Unit, 'seconds' | 'run'> {
