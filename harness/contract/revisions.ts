@@ -95,6 +95,8 @@ const since = {
   'quiet-recovery': 3,
   /** A Python `while` loop that keeps computing is refused (guests/python/ordeal_guest/preemption.py). */
   'limited-loops': 3,
+  /** A program's power loss is recorded as a number of files, and not of records. The hash of a run covers that word. */
+  'counted-files': 3,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -198,7 +198,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       damage: applies('broken-files', this.setup.revision) ? damage : 'revert',
       seed: seedOf(this.setup.prng.fork(`power-${this.incarnations}`)),
     };
-    return this.lastGuest?.losePower?.(cut) ?? this.files.losePower(cut);
+    const loss = this.lastGuest?.losePower?.(cut) ?? this.files.losePower(cut);
+    return { ...loss, isInFiles: applies('counted-files', this.setup.revision) };
   }
 
   private losesPowerAtCall(instance: Instance): boolean {

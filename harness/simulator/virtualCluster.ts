@@ -31,6 +31,8 @@ export interface VirtualCluster {
 export interface DiskLoss {
   /** How many records of a reference node, or files of a program, lost unsynced data. */
   readonly count: number;
+  /** Whether the history calls them files. */
+  readonly isInFiles?: boolean;
   readonly broken?: BrokenFile | undefined;
 }
 
@@ -114,8 +116,10 @@ export class ClusterActions {
       case 'kill': {
         this.starts.delete(action.node);
         if (action.erases === true) return node.discard();
-        const { count, broken } = node.kill(action.damage);
-        const what = `${action.damage}: ${count} records were not synced`;
+        const { count, isInFiles, broken } = node.kill(action.damage);
+        const files = count === 1 ? '1 file was' : `${count} files were`;
+        const counted = isInFiles === true ? files : `${count} records were`;
+        const what = `${action.damage}: ${counted} not synced`;
         // Reported later, because the run is still issuing commands.
         if (count > 0) scheduler.after(0, () => damaged(action.node, { what, broken }));
         return;

@@ -82,6 +82,7 @@ describe('a store that claims to survive power loss', function () {
     const { id } = readScenario(latest).scenario.schedule.find(isAfterSend)!;
     const history = readFileSync(join(latest, 'history.jsonl'), 'utf8');
     assert.match(history, new RegExp(`"disk-damaged".*"entry":${id}\\b`));
+    assert.match(history, /"what":"\w+: 1 file was not synced"/);
     const replay = await runCommand(['sim', '--replay', latest, '--exact', '--no-store']);
     assert.equal(replay.code, 1, replay.stdout + replay.stderr);
   });
