@@ -119,7 +119,7 @@ export const progressMessages = {
       'la carga no tiene una escritura que Ordeal pueda repetir en una clave propia. Ejecuta también una que la tenga, como register',
   }),
   'progress-unclaimed-faults': entry<Texts<'faults'>>({
-    en: ({ faults }) => `the system does not claim to survive ${faults}. Also run it without`,
+    en: ({ faults }) => `the system does not claim to survive ${faults}. Also run it without those faults`,
     es: ({ faults }) => `el sistema no declara que sobreviva a ${faults}. Ejecútalo también sin ese fallo`,
   }),
 };
