@@ -7,7 +7,7 @@
 export const oldestRevision = -2;
 /** That of a profile which is named without one, together with a seed. */
 export const firstRevision = 1;
-export const newestRevision = 3;
+export const newestRevision = 4;
 
 /** The revision from which each behaviour applies. */
 const since = {

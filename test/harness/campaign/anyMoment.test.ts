@@ -46,7 +46,7 @@ describe('a follower that never recovers from missing the very first write', fun
     const range = { seed: await firstSeedThatOpensWithCut(), seeds: 1, rate: undefined };
     const { failures } = await campaign(mistake, range);
     assert.equal(failures[0]?.kind, 'convergence');
-    assert.match(failures[0].repro, /@3/);
+    assert.match(failures[0].repro, /@4/);
     const { valid, caveats } = await campaign({}, range);
     assert.equal(valid, true);
     assert.doesNotMatch(caveats.join(), /progress was not checked/);

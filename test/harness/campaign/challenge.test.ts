@@ -49,7 +49,7 @@ describe('the seeds of a challenge', () => {
   it('name the profile of a later seed without a verdict, which alone would be measured', () => {
     const summary = { ...summaryOf([]), firstUnknown: { seed: 2, profile: 'slow', reason: 'a loop' } };
     const options = withDefaults({ maelstrom: 'a', challenge: '1', measuredSeed: 1 });
-    assert.match(simResultOf(summary, 1, options).unknownRepro!, /--seed 2 --profile slow@3$/);
+    assert.match(simResultOf(summary, 1, options).unknownRepro!, /--seed 2 --profile slow@4$/);
   });
 });
 
@@ -112,7 +112,7 @@ describe('a Maelstrom program in virtual time', function () {
     const options = { maelstrom, challenge: '3c', seed: 1, seeds: 1, jobs: 1, store: true, out };
     const { traffic, failures } = await simulate(options);
     assert.equal(traffic?.challenge?.isSolved, false);
-    assert.match(failures[0]!.repro, /--challenge 3c --seeds 1 --seed 1 --profile maelstrom@3$/);
+    assert.match(failures[0]!.repro, /--challenge 3c --seeds 1 --seed 1 --profile maelstrom@4$/);
     const replayed = await simulate({ replay: failures[0]!.folder!, store: false });
     assert.equal(replayed.replay?.outcome, 'present');
   });

@@ -30,7 +30,7 @@ describe('a revision of the simulator', () => {
   });
 
   it('is named in the command of a directed test', () => {
-    assert.match(simReproLine({ test: 'x' }, { seed: 1 }), /--profile directed@3$/);
+    assert.match(simReproLine({ test: 'x' }, { seed: 1 }), /--profile directed@4$/);
     assert.match(simReproLine({ test: 'x', profile: 'directed@1' }, { seed: 1 }), /--profile directed$/);
   });
 

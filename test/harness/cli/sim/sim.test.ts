@@ -66,7 +66,7 @@ describe('npm run sim', () => {
     assert.equal(code, exitCodes.invalid);
     const [failure] = json.failures;
     assert(failure);
-    assert.match(failure.repro, /^npm run sim -- --model raft --seeds 1 --seed \d+ --profile \w+@3 /);
+    assert.match(failure.repro, /^npm run sim -- --model raft --seeds 1 --seed \d+ --profile \w+@4 /);
     const words = failure.repro.slice('npm run '.length).split(' ');
     const again = await runCommand([...words.filter((word) => word !== '--'), '--json', '--no-store']);
     assert.equal(again.code, exitCodes.invalid);

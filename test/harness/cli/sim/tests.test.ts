@@ -39,7 +39,7 @@ describe('directed tests in virtual time', () => {
     const failed = await sim(...program, '--test', 'forgets-after-kill', '--json');
     assert.equal(failed.code, 1, failed.stderr);
     const { hash, failures } = JSON.parse(failed.stdout) as Printed;
-    assert.match(failures[0]?.repro ?? '', /--test forgets-after-kill --seed 1 --profile directed@3$/);
+    assert.match(failures[0]?.repro ?? '', /--test forgets-after-kill --seed 1 --profile directed@4$/);
     const replayed = await sim('--replay', failures[0]?.folder ?? '', '--json');
     assert.deepEqual([replayed.code, (JSON.parse(replayed.stdout) as Printed).hash], [1, hash]);
   });
