@@ -84,7 +84,7 @@ function subjectResults(
     const tolerance = target.isSimulatable ? toleranceOf(asReference(system)) : undefined;
     const protocol = subject.placement && target.isSimulatable ? protocols.get(model.name) : undefined;
     const paths = protocol?.paths(config.options, config.nodes);
-    const { guarantees, because } = model.claim(config.options);
+    const { guarantees, because } = system.description.claim;
     const [sim, real] = [measurements.sim, measurements.real].map((byName) => {
       const measured = byName.get(subject.name);
       if (measured === undefined) return undefined;

@@ -2,16 +2,14 @@
  * Combines checks into a verdict: whether a system keeps its claim, and whether it is linearizable, claimed or not.
  */
 import type { Guarantee } from '../contract/guarantee.ts';
-import type { System } from '../contract/system.ts';
-import type { OptionValues } from '../contract/system.ts';
 import type { BenchVerdict, Measured } from '../contract/bench.ts';
+import type { SystemDescription } from '../contract/systemDescription.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { implies } from '../verdict/levels.ts';
 import { message, withCoded } from '../contract/messages/index.ts';
 
 export interface ClaimingSystem {
-  readonly model: Pick<System, 'claim'>;
-  readonly config: { readonly options: OptionValues };
+  readonly description: Pick<SystemDescription, 'claim'>;
 }
 
 /** The result of checking some histories against one level. */
@@ -44,8 +42,8 @@ export function combined(
   };
 }
 
-export function claimsLinearizable({ model, config }: ClaimingSystem): boolean {
-  return model.claim(config.options).guarantees.some((level) => implies(level, 'linearizable'));
+export function claimsLinearizable({ description }: ClaimingSystem): boolean {
+  return description.claim.guarantees.some((level) => implies(level, 'linearizable'));
 }
 
 /** Unless linearizability is claimed, runs without a violation give `unknown`, since they prove nothing. */

@@ -4,7 +4,6 @@
  */
 import { realpathSync } from 'node:fs';
 import { message } from '../contract/messages/index.ts';
-import { rosterOf } from '../contract/roster.ts';
 import type { SimFlags } from '../contract/simulation.ts';
 import { javascript } from '../guests/javascript/language.ts';
 import { Unsupported } from '../guests/machine.ts';
@@ -40,11 +39,9 @@ async function requireOpened(given: SimOptions): Promise<void> {
 }
 
 /** Throws Unsupported. */
-async function requireGuests(program: VirtualProgram, { model, config }: Plan): Promise<void> {
+async function requireGuests(program: VirtualProgram, { description, config }: Plan): Promise<void> {
   const { folder, isFolderGuessed } = program;
-  const languages = rosterOf(model, config.options, config.nodes).all.map(
-    (node) => nodeLaunchOf(program, node, config).language,
-  );
+  const languages = description.roster.all.map((node) => nodeLaunchOf(program, node, config).language);
   // JavaScript is bundled. The other guests refuse a folder that they could not copy for each node.
   const needsOwnFolder = isFolderGuessed !== true && languages.some((language) => language !== javascript);
   if (needsOwnFolder && isSharedFolder(realpathSync(folder)))

@@ -171,7 +171,8 @@ export function campaignFor<Model extends System>(
 ): Campaign<Model> {
   const { timeLimit, hasDefaultTimeLimit } = flags;
   const length = { timeLimit, ...(hasDefaultTimeLimit && { hasDefaultTimeLimit }) };
-  const { model, config, workload } = planRun(target, { ...target.settings, ...length, seed: 0 }, simRuntime);
+  const plan = planRun(target, { ...target.settings, ...length, seed: 0 }, simRuntime);
+  const { model, config } = plan;
   // The target's default load suits real runs, so seeds pick their own. A challenge's rate is part of the challenge.
   const { concurrency: _, faultInterval: __, rate, schedule, ...fixed } = target.settings;
   const given = flags.set.map(optionName);
@@ -189,7 +190,7 @@ export function campaignFor<Model extends System>(
   };
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
   const { revision } = parseProfile(flags.profile);
-  const profiles = rotationOf({ target, model, config, workload }, withBin(flags));
+  const profiles = rotationOf(plan, withBin(flags));
   return { target, settings, ...bursts, profiles, revision, measuredSeed: flags.measuredSeed };
 }
 

@@ -3,7 +3,6 @@ import { orElse } from '../base/orElse.ts';
 import { UsageError } from '../contract/exit.ts';
 import { hookedFault } from '../contract/memberHooks.ts';
 import { message, phraseOfError } from '../contract/messages/index.ts';
-import { rosterOf } from '../contract/roster.ts';
 import type { System } from '../contract/system.ts';
 import { parseCommand } from '../guests/javascript/command.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
@@ -50,12 +49,10 @@ async function open(options: CampaignOptions): Promise<ProgramCampaign> {
  * the lines that a Maelstrom program reads.
  */
 export function isSlow({ campaign, program }: ProgramCampaign): boolean {
-  const { model, config } = planTrial(campaign, 0);
+  const { description, config } = planTrial(campaign, 0);
   if ((config.submission ?? config.system) === undefined) return false;
   if (program.isNative === true) return true;
-  const commands = rosterOf(model, config.options, config.nodes).all.map(
-    (node) => program.programOf(node, config).command,
-  );
+  const commands = description.roster.all.map((node) => program.programOf(node, config).command);
   return commands.some((command) => orElse(() => parseCommand(command, program.folder), null) === null);
 }
 

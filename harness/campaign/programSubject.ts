@@ -4,7 +4,6 @@ import type { Op } from '../contract/event.ts';
 import { functionNamed } from '../contract/functionName.ts';
 import { distinct, joined, message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { InternalFailure } from '../contract/results.ts';
-import { rosterOf } from '../contract/roster.ts';
 import { ProgramError } from '../contract/exit.ts';
 import { simulateOnModel } from '../targets/reference/functionOnModel.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
@@ -31,7 +30,7 @@ import { noteTaker } from './slowSeeds.ts';
 export interface ProgramSubject extends SimSubject {
   /** Simulates any kind of run, such as a benchmark's load. */
   readonly simulateRun: (
-    plan: Pick<TrialPlan, 'model' | 'config' | 'testFunction'>,
+    plan: Pick<TrialPlan, 'description' | 'config' | 'testFunction'>,
     setup: ProgramSetup,
   ) => Promise<Simulated>;
 }
@@ -64,15 +63,10 @@ export async function programSubject(
     simulators.get(program.isNative) ?? new ProgramSimulator(withBuild(program, folder), watchdog);
   simulators.set(program.isNative, simulator);
 
-  const simulate: ProgramSubject['simulateRun'] = async ({ model, config, testFunction }, setup) => {
+  const simulate: ProgramSubject['simulateRun'] = async ({ description, config, testFunction }, setup) => {
     try {
       const test = testFunction && (await simulatedFunction(testFunction));
-      const simulated = await simulator.simulate(
-        config,
-        rosterOf(model, config.options, config.nodes).all,
-        setup,
-        test,
-      );
+      const simulated = await simulator.simulate(config, description.roster.all, setup, test);
       requireScratchSpace();
       return simulated;
     } catch (error) {

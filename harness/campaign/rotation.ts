@@ -2,7 +2,6 @@
 import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { ordinaryPace } from '../contract/pace.ts';
-import { replicationOf } from '../contract/replication.ts';
 import { isOfAbsences } from '../faults/heldFault.ts';
 import { choose } from '../text/choice.ts';
 import { flagArgs } from '../text/flags.ts';
@@ -22,7 +21,7 @@ import { roundsProfile, syncsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
 import { directedProfile, parseProfile } from './trials/profileName.ts';
 
-type Planned = Pick<Plan, 'target' | 'model' | 'config' | 'workload'>;
+type Planned = Pick<Plan, 'target' | 'model' | 'description' | 'config' | 'workload'>;
 
 /** The flags that say when operations and faults happen, which rounds decide by themselves. */
 const timingFlags = [
@@ -81,8 +80,8 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
 
 /** Whether the target is a library whose replicas accept updates by themselves, and have to converge. */
 function mergesConflicts(planned: Planned): boolean {
-  const { target, model, config } = planned;
-  const { guarantees, writeOrder } = model.claim(config.options);
+  const { target, description, config } = planned;
+  const { guarantees, writeOrder } = description.claim;
   const merges = guarantees.includes('convergence') && writeOrder === 'merged';
   return target.isLibrary === true && config.nodes > 1 && merges && suits(conflicts, planned);
 }
@@ -135,8 +134,8 @@ function withVariants(profiles: readonly SimProfile[]): readonly SimProfile[] {
   });
 }
 
-function hasElections({ model, config }: Planned): boolean {
-  return replicationOf(model, config).leadership === 'elected';
+function hasElections({ description }: Planned): boolean {
+  return description.leadership.value === 'elected';
 }
 
 /** By the finds per CPU second in harness/docs/reference/measurements.md. With 0, rounds get one turn like any other profile. */
@@ -145,10 +144,10 @@ function roundsPerTimedSeed(planned: Planned): number {
   return planned.target.isSimulatable ? 1 : 0;
 }
 
-function timedRotationOf({ target, model, config }: Planned, { isSlow }: Flags): readonly SimProfile[] {
+function timedRotationOf({ target, model, description }: Planned, { isSlow }: Flags): readonly SimProfile[] {
   // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
   const isIdle = ({ name }: SimProfile): boolean =>
-    name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
+    name === 'crash' && !target.isSimulatable && !description.survives.value?.includes('crashes');
   const profiles = timedProfiles.filter(
     (one) =>
       ![failover, conflicts, bytes].includes(one) &&

@@ -318,13 +318,13 @@ function ownCheckersOf({ config, workload }: TrialPlan): readonly string[] {
 }
 
 function constraintsOf({ settings }: Campaign<System>, plan: TrialPlan): Constraints {
-  const { model, config } = plan;
+  const { model, description, config } = plan;
   const { options, guarantee } = config;
   return {
     // Options such as quorum sizes were validated only for the sizes that seeds choose.
     sizes: settings.nodes === undefined ? [3] : [],
     entrances: (size) => rosterOf(model, options, size).entrances,
-    isRoaming: sessionsFor(model.claim(options), guarantee) === 'roaming',
+    isRoaming: sessionsFor(description.claim, guarantee) === 'roaming',
     keepsFinalReads: ownCheckersOf(plan).length > 0,
   };
 }

@@ -3,7 +3,8 @@ import { dirname } from 'node:path';
 import type { RunConfig } from '../contract/config.ts';
 import { message, phrase, phraseOf, phrasesOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { InternalFailure, Results } from '../contract/results.ts';
-import { judgement, type ClaimedPlan } from '../results/judge.ts';
+import { describeSystem } from '../contract/systemDescription.ts';
+import { judgement, type JudgedPlan } from '../results/judge.ts';
 import { untestedFaults, withoutUntestedWarnings } from '../results/untested.ts';
 import { readRecorded, unrecordedGap } from '../store/recorded.ts';
 import { readResults } from '../store/runFolder.ts';
@@ -77,13 +78,14 @@ function accountOf({ figures, untested, situations }: Results, folder: string): 
 }
 
 /** A folder does not hold a user's own workload, so the checks that were requested stand for it. */
-function storedPlanOf({ recording, spec, plan }: CheckInput, config: RunConfig): ClaimedPlan {
+function storedPlanOf({ recording, spec, plan }: CheckInput, config: RunConfig): JudgedPlan {
   const { run } = recording.source;
   const model = storedModelOf(config);
+  const claim = run?.claim ?? config.system?.claim ?? { guarantees: plan.levels, because: '' };
   return {
     config,
-    ...(model && { model }),
-    claim: run?.claim ?? config.system?.claim ?? { guarantees: plan.levels, because: '' },
+    model,
+    description: describeSystem({ ...model, claim: () => claim }, config),
     workload: run?.workload ?? {
       name: config.workload,
       spec: spec.name,

@@ -90,7 +90,10 @@ export interface RunConfig {
   readonly maelstrom?: MaelstromProgram;
 }
 
+/** The part of a configuration that says which system is tested. */
+export type SystemConfig = Pick<RunConfig, 'options' | 'nodes' | 'submission' | 'system' | 'maelstrom'>;
+
 /** Whether the nodes are Ordeal's own, so that their behaviour need not be learnt. */
-export function testsReferenceModel({ submission, system, maelstrom }: RunConfig): boolean {
+export function testsReferenceModel({ submission, system, maelstrom }: SystemConfig): boolean {
   return submission === undefined && system === undefined && maelstrom === undefined;
 }

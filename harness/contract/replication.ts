@@ -1,42 +1,26 @@
 /**
- * Decides from what a system declares whether it elects leaders, which groups of its nodes must serve, and whether its nodes
- * catch up. Profiles, faults and checks all ask here, so that they do not depend on how the system was described.
+ * Decides from a system's definition whether it elects leaders, and which groups of its nodes must serve. The answers become part
+ * of its description (systemDescription.ts).
  *
- * A reference model states these things one by one, and a manifest inherits them from its model. A test or a database names
+ * A reference model states these things one by one, and they are part of what a manifest's `model` means. A test or a database names
  * its `protocol` instead. In case of doubt nothing is demanded, since a stall is a violation.
  */
 import type { NodeId } from '../base/ids.ts';
-import type { ApiProfile } from './apiProfile.ts';
-import type { Claim } from './claim.ts';
-import { testsReferenceModel, type RunConfig } from './config.ts';
-import { anyOf, type Redundancy } from './redundancy.ts';
-import { rosterOf, type Roster } from './roster.ts';
+import { testsReferenceModel, type SystemConfig } from './config.ts';
+import { stated, type Fact } from './fact.ts';
+import { anyOf, type Needs, type Redundancy } from './redundancy.ts';
+import type { Roster } from './roster.ts';
 import type { OptionValues, System } from './system.ts';
 
 /** The fields of a system that say how it replicates. */
-export interface Declared extends Pick<
-  System,
-  'protocol' | 'failoverTimeoutMs' | 'redundancy' | 'front' | 'rolesAt' | 'firstNumber'
-> {
-  readonly leaderless?: boolean;
-  claim?(options: OptionValues): Claim;
-}
+type Declared = Pick<System, 'protocol' | 'leaderless' | 'failoverTimeoutMs' | 'redundancy'>;
 
 /**
  * - `none`: there is never a leader.
  * - `fixed`: no other node can replace the leader.
  * - `elected`: a majority replaces a silent leader.
- * - `unknown`: there is a leader, but the system does not say whether or how it is replaced.
  */
-export type Leadership = 'none' | 'fixed' | 'elected' | 'unknown';
-
-export interface Replication {
-  readonly leadership: Leadership;
-  /** Whether another node may replace the leader in a cluster of this size. */
-  readonly mayFailOver: boolean;
-  /** Whether every member gets every committed write once the faults are over. */
-  readonly catchesUp: boolean;
-}
+export type Leadership = 'none' | 'fixed' | 'elected';
 
 /**
  * Why a group of nodes need not accept a write.
@@ -55,88 +39,78 @@ export type NoProgressReason =
   | 'unknown-parts'
   | 'too-few';
 
-/** A system as one run tests it. */
-export interface Claimant {
-  readonly model: Declared;
-  readonly config: RunConfig;
-  readonly profile: Pick<ApiProfile, 'writesAtFirst'>;
+/** What a group needs before it must serve, or why none has to. With `hasUnknownParts`, it also needs every node. */
+export type ServiceDemand =
+  | { readonly needs: Needs; readonly hasUnknownParts: boolean }
+  | { readonly whyNot: NoProgressReason };
+
+/** Unknown if there may be a leader, but the system does not say whether or how it is replaced. */
+export function leadershipOf(system: Declared, options: OptionValues): Fact<Leadership> {
+  if (system.leaderless === true) return stated('none');
+  if (system.protocol === 'raft') return stated('elected');
+  const timeoutMs = system.failoverTimeoutMs?.(options);
+  if (timeoutMs === undefined) return { basis: 'unknown' };
+  return stated(timeoutMs === null ? 'fixed' : 'elected');
 }
 
-export function replicationOf(
-  model: Declared,
-  { nodes, options }: Pick<RunConfig, 'nodes' | 'options'>,
-): Replication {
-  const leadership = leadershipOf(model, options);
+/** Whether another node may replace the leader in a cluster of this size. */
+export function mayFailOver(leadership: Fact<Leadership>, nodes: number): boolean {
   // One of two nodes is no majority.
-  const mayFailOver = (leadership === 'elected' && nodes >= 3) || (leadership === 'unknown' && nodes >= 2);
-  const catchesUp = model.protocol === 'raft' || model.claim?.(options).catchesUp === true;
-  return { leadership, mayFailOver, catchesUp };
+  return leadership.basis === 'unknown' ? nodes >= 2 : leadership.value === 'elected' && nodes >= 3;
 }
 
 /** Whether a program's leader counts as fixed only by the default of its model, about which its manifest says nothing. */
-export function isTakeoverUnstated({
-  submission,
-  nodes,
-  options,
-}: Pick<RunConfig, 'submission' | 'nodes' | 'options'>): boolean {
+export function isTakeoverUnstated({ submission, nodes, options }: SystemConfig): boolean {
   if (submission === undefined || nodes < 2) return false;
   return options['failover'] === 'none' && submission.manifest.options?.['failover'] === undefined;
+}
+
+export function serviceDemandOf(
+  system: Declared,
+  config: SystemConfig,
+  roster: Roster,
+  writesAtFirst: boolean,
+): ServiceDemand {
+  if (system.protocol === undefined && system.redundancy === undefined) return { whyNot: 'undeclared' };
+  if (system.protocol !== undefined && Object.keys(roster.roles).length > 1) return { whyNot: 'other-roles' };
+  const placements = placementsOf(system, config.options, roster.nodes);
+  if (placements.length === 0) return { whyNot: 'options' };
+  const { value: leadership } = leadershipOf(system, config.options);
+  if (leadership === 'elected' && writesAtFirst) return { whyNot: 'writes-at-first' };
+
+  // A program may give a key's replicas, or the part of a fixed leader, to other nodes than its model does. Its proxy may send
+  // a key to the same node every time.
+  const mayKeepLeader = leadership === 'fixed' || leadership === undefined || writesAtFirst;
+  const mayDifferFromModel = mayKeepLeader || roster.isProxied || placements.length > 1;
+  return {
+    // A write may have to read first.
+    needs: placements.flatMap(({ read, write }) => [...read, ...write]),
+    hasUnknownParts: mayDifferFromModel && !testsReferenceModel(config),
+  };
 }
 
 /**
  * Undefined if the group must serve while its members reach each other and the proxies, and no other node. The default
  * group is the whole cluster.
  */
-export function whyNoProgress(claimant: Claimant, group?: readonly NodeId[]): NoProgressReason | undefined {
-  const { model, config, profile } = claimant;
-  if (model.protocol === undefined && model.redundancy === undefined) return 'undeclared';
-  const roster = rosterOf(model, config.options, config.nodes);
-  if (model.protocol !== undefined && Object.keys(roster.roles).length > 1) return 'other-roles';
-  const placements = placementsOf(model, config.options, roster.nodes);
-  if (placements.length === 0) return 'options';
-  const isElected = leadershipOf(model, config.options) === 'elected';
-  if (isElected && profile.writesAtFirst === true) return 'writes-at-first';
-
-  const members = group ?? roster.nodes;
-  if (members.length < roster.nodes.length && hasUnknownParts(claimant, roster, placements))
-    return 'unknown-parts';
-  // A write may have to read first.
-  const needs = placements.flatMap(({ read, write }) => [...read, ...write]);
-  const isEnough = needs.every(
-    ({ count, of }) => of.filter((node) => members.includes(node)).length >= count,
+export function whyNoProgress(
+  { service, roster }: { readonly service: ServiceDemand; readonly roster: Roster },
+  group: readonly NodeId[] = roster.nodes,
+): NoProgressReason | undefined {
+  if ('whyNot' in service) return service.whyNot;
+  if (group.length < roster.nodes.length && service.hasUnknownParts) return 'unknown-parts';
+  const isEnough = service.needs.every(
+    ({ count, of }) => of.filter((node) => group.includes(node)).length >= count,
   );
   return isEnough ? undefined : 'too-few';
 }
 
-function leadershipOf(model: Declared, options: OptionValues): Leadership {
-  if (model.leaderless === true) return 'none';
-  if (model.protocol === 'raft') return 'elected';
-  const timeoutMs = model.failoverTimeoutMs?.(options);
-  if (timeoutMs === undefined) return 'unknown';
-  return timeoutMs === null ? 'fixed' : 'elected';
-}
-
 function placementsOf(
-  model: Declared,
+  system: Declared,
   options: OptionValues,
   nodes: readonly NodeId[],
 ): readonly Redundancy[] {
-  if (model.protocol !== 'raft') return model.redundancy?.(options, nodes) ?? [];
+  if (system.protocol !== 'raft') return system.redundancy?.(options, nodes) ?? [];
   const majority = anyOf(Math.floor(nodes.length / 2) + 1, nodes);
   return [{ read: majority, write: majority, copies: majority }];
-}
-
-/**
- * A program may give a key's replicas, or the part of a fixed leader, to other nodes than its model does. Its proxy may send
- * a key to the same node every time.
- */
-function hasUnknownParts(
-  { model, config, profile }: Claimant,
-  { isProxied }: Roster,
-  placements: readonly Redundancy[],
-): boolean {
-  if (testsReferenceModel(config)) return false;
-  const leadership = leadershipOf(model, config.options);
-  const mayKeepLeader = leadership === 'fixed' || leadership === 'unknown' || profile.writesAtFirst === true;
-  return mayKeepLeader || isProxied || placements.length > 1;
 }

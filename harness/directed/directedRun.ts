@@ -1,15 +1,13 @@
 /** Sets up a run that is driven by a directed test, and selects its checks. */
 import type { Claim } from '../contract/claim.ts';
 import { testsReferenceModel } from '../contract/config.ts';
-import { paceOf } from '../contract/pace.ts';
-import { replicationOf } from '../contract/replication.ts';
 import { applies } from '../contract/revisions.ts';
-import type { System } from '../contract/system.ts';
 import { expectations } from '../checkers/expectations.ts';
+import { isLeaderless } from '../contract/systemDescription.ts';
 import type { Workload } from '../generator/workload.ts';
 import { passesQuorumSizes } from '../contract/submission.ts';
 import { Runner } from '../run/runner.ts';
-import type { RunnerOptions } from '../run/runnerOptions.ts';
+import { checkedLevels, type RunnerOptions } from '../run/runnerOptions.ts';
 import { implies } from '../verdict/levels.ts';
 import {
   faultsIn,
@@ -42,12 +40,11 @@ export const noClaim: Claim = {
 };
 
 /** The runner for a test. For determinism, requests are sent only once unless the test is about duplicates. */
-export function directedRun(test: DirectedTest, options: DirectedOptions): Runner {
-  const { model, profile, leader } = options;
+export function directedRun(test: DirectedTest, options: RunnerOptions): Runner {
+  const { description, profile, leader } = options;
   const reportsLeader = testsReferenceModel(options.config) && profile?.leader !== undefined;
-  const leadership = model.leaderless ? 'none' : reportsLeader ? 'reported' : 'observed';
-  const { guarantee, options: values } = options.config;
-  const levels = guarantee === null ? (model.claim?.(values).guarantees ?? []) : [guarantee];
+  const leadership = isLeaderless(description) ? 'none' : reportsLeader ? 'reported' : 'observed';
+  const levels = checkedLevels(options);
   // Under a weaker level, a read may be late, and which value it returns matters all the same.
   const waitsForWrites =
     ['register', 'append'].includes(test.workload) &&
@@ -55,22 +52,22 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
   const timeoutMs = Math.max(timeoutMinMs, options.timings?.attemptTimeoutMs ?? 0);
   const behaviour = {
     leadership,
-    hasFixedLeader: leadership !== 'none' && replicationOf(model, options.config).leadership !== 'elected',
+    hasFixedLeader: leadership !== 'none' && description.leadership.value !== 'elected',
     // Ordeal's own nodes are known to be quick.
-    pace: testsReferenceModel(options.config) ? {} : paceOf(options.config),
+    pace: testsReferenceModel(options.config) ? {} : description.pace.value,
     timeoutMs,
     withinMs: speedLimitMsOf(test, options),
     conditions: conditionsOf(options),
-    modelOptions: values,
+    modelOptions: options.config.options,
   } as const;
   const played = withoutNeedlessRestart(test, options);
   return new Runner({
     ...options,
     // If no level is checked, the run need not wait for replicas to converge.
-    model: {
-      ...model,
+    description: {
+      ...description,
       ...(!sendsDuplicates(test) && { deduplicates: false }),
-      ...(test.level === 'none' && { claim: () => noClaim }),
+      ...(test.level === 'none' && { claim: noClaim }),
     },
     timings: { ...options.timings, attemptTimeoutMs: timeoutMs, operationTimeoutMs: timeoutMs },
     lead: (run) => {
@@ -81,14 +78,14 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
 }
 
 /** A program that is not durable promises nothing about a restart. A test that ends with a single turn can do without one. */
-function withoutNeedlessRestart(test: DirectedTest, { config, revision }: DirectedOptions): DirectedTest {
+function withoutNeedlessRestart(test: DirectedTest, { config, revision }: RunnerOptions): DirectedTest {
   if (config.submission?.manifest.durable !== false || !applies('no-needless-restart', revision)) return test;
   const last = test.steps.at(-1)!;
   if (!('withoutEachNode' in last) || last.isOnce !== true) return test;
   return { ...test, steps: test.steps.with(-1, { ...last, staysAway: true }), waivesRecovery: true };
 }
 
-function conditionsOf({ config, sampling }: DirectedOptions): readonly RunCondition[] {
+function conditionsOf({ config, sampling }: RunnerOptions): readonly RunCondition[] {
   const conditions: RunCondition[] = [];
   // Only the simulator reports samples by itself.
   if (sampling === 'reported') conditions.push('virtual-time');
@@ -98,12 +95,8 @@ function conditionsOf({ config, sampling }: DirectedOptions): readonly RunCondit
 }
 
 /** Slowness is one mistake, so only the tests of availability under a fault judge it. */
-function speedLimitMsOf(test: DirectedTest, { config }: DirectedOptions): number | undefined {
+function speedLimitMsOf(test: DirectedTest, { config }: RunnerOptions): number | undefined {
   const seconds = config.submission?.manifest.withinSeconds;
   const isJudged = testsAvailability(test) && faultsIn(test).length > 0;
   return seconds !== undefined && isJudged ? 1000 * seconds : undefined;
-}
-
-interface DirectedOptions extends RunnerOptions {
-  readonly model: RunnerOptions['model'] & Pick<System, 'leaderless' | 'failoverTimeoutMs'>;
 }

@@ -5,7 +5,6 @@
 import type { Prng } from '../base/prng.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
-import { rosterOf } from '../contract/roster.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { faultyPhase, type FaultyPhase } from '../faults/schedule.ts';
 import { afterSend } from '../faults/triggered.ts';
@@ -28,12 +27,12 @@ const afterSendShare = 0.7;
 
 /** In some runs, one node is away from the start. Workloads that open with a set-up operation need all nodes for it. */
 export function withOpeningFault<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
-  const { config, model, workload } = plan;
+  const { config, description, workload } = plan;
   const possible = openingFaults.filter((fault) => config.faults.includes(fault));
   if (config.submission === undefined || config.nodes < 2 || workload.precondition !== undefined) return plan;
   if (possible.length === 0 || !prng.chance(openingShare)) return plan;
   const fault = prng.pick(possible);
-  const { nodes } = rosterOf(model, config.options, config.nodes);
+  const { nodes } = description.roster;
   // Without a fixed leader there would be no write to miss.
   const node = prng.pick(config.failover === 'fixed-leader' ? nodes.slice(1) : nodes);
   const mode = fault === 'partition' ? { mode: prng.pick(['drop', 'reset']) } : {};

@@ -63,8 +63,8 @@ export class EarlyEnd {
  * The final reads are the point of a directed test, of a claim to converge, and of two guarantees. A user's own checker may
  * rely on them, and take their absence for a violation.
  */
-function mayEndEarly({ model, workload, config }: Plan): boolean {
-  const { converges, guarantees, isStated } = model.claim(config.options);
+function mayEndEarly({ description, workload, config }: Plan): boolean {
+  const { converges, guarantees, isStated } = description.claim;
   const requested = config.guarantee ?? (isStated ? guarantees[0] : undefined);
   if (requested === 'no-lost-writes' || requested === 'convergence') return false;
   return config.test === undefined && converges === undefined && workload.hasUserCheckers !== true;

@@ -2,20 +2,13 @@
 import { absenceLimits } from '../contract/absence.ts';
 import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
 import { holdLimitSeconds, type FailoverDemand } from '../contract/failover.ts';
-import { paceOf } from '../contract/pace.ts';
-import {
-  isTakeoverUnstated,
-  replicationOf,
-  whyNoProgress,
-  type Claimant,
-  type Replication,
-} from '../contract/replication.ts';
+import { isTakeoverUnstated, mayFailOver, whyNoProgress } from '../contract/replication.ts';
 import { applies } from '../contract/revisions.ts';
-import { rosterOf } from '../contract/roster.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import type { System } from '../contract/system.ts';
+import { isLeaderless } from '../contract/systemDescription.ts';
 import { splitFaults } from '../faults/briefFaults.ts';
 import { absenceEntries, heldEntries, leaderRemovals } from '../faults/heldFault.ts';
+import type { RunPlan } from '../targets/systemUnderTest.ts';
 
 export interface FailoverTiming {
   /** Whether the user gave the schedule or the time limit. */
@@ -29,19 +22,15 @@ export interface FailoverTiming {
   readonly revision?: number | undefined;
 }
 
-interface Planned extends Claimant {
-  readonly model: System;
-}
+type Planned = Pick<RunPlan, 'model' | 'description' | 'config'>;
 
 export function withFailover(planned: Planned, timing: FailoverTiming): RunConfig {
-  const { config, model } = planned;
+  const { config, model, description } = planned;
   // A directed test brings about its own situation.
   if (config.test !== undefined) return config;
-  const replication = replicationOf(model, config);
-  const builtIn = config.faults.filter((fault) => model.customFaults?.includes(fault) !== true);
+  const builtIn = config.faults.filter((fault) => !description.customFaults.includes(fault));
   const removals = leaderRemovals(builtIn, model.declaredFaults);
-  const failover =
-    replication.leadership === 'none' ? undefined : demandOf(replication, removals.length > 0, timing);
+  const failover = isLeaderless(description) ? undefined : demandOf(planned, removals.length > 0, timing);
   const isRequired = failover === 'required';
   let held: readonly ScheduleEntry[] = [];
   if (timing.holdsFault && takesEachNode(planned, builtIn, timing)) {
@@ -53,35 +42,34 @@ export function withFailover(planned: Planned, timing: FailoverTiming): RunConfi
 }
 
 function demandOf(
-  { mayFailOver }: Replication,
+  { description, config }: Planned,
   canRemoveLeader: boolean,
   { isOwnTiming }: FailoverTiming,
 ): FailoverDemand {
-  if (!mayFailOver) return 'fixed-leader';
+  if (!mayFailOver(description.leadership, config.nodes)) return 'fixed-leader';
   if (!canRemoveLeader) return 'no-fault';
   return isOwnTiming ? 'own-timing' : 'required';
 }
 
 /** A test that gives its nodes several roles, or aims its faults, has said which nodes it can do without. */
 function takesEachNode(
-  { model, config }: Planned,
+  { model, description }: Planned,
   faults: readonly string[],
   { revision }: FailoverTiming,
 ): boolean {
-  const { nodes, roles } = rosterOf(model, config.options, config.nodes);
+  const { nodes, roles } = description.roster;
   const hasRoles = model.rolesAt !== undefined && Object.keys(roles).length > 1;
   const isAimed = splitFaults(faults, model.declaredFaults).aimed.length > 0;
   return applies('absences', revision) && nodes.length > 1 && !hasRoles && !isAimed;
 }
 
-function absenceLimitMs(planned: Planned, { chosen }: FailoverTiming): number {
-  const { model, config } = planned;
-  const { leadership } = replicationOf(model, config);
-  const others = rosterOf(model, config.options, config.nodes).nodes.slice(1);
+function absenceLimitMs({ description, config }: Planned, { chosen }: FailoverTiming): number {
+  const leadership = description.leadership.value;
+  const others = description.roster.nodes.slice(1);
   const isKnown = testsReferenceModel(config) || leadership === 'none';
   const isFixed = leadership === 'fixed' && (!isTakeoverUnstated(config) || chosen.includes('failover'));
-  if (isFixed || (isKnown && whyNoProgress(planned, others) === 'too-few')) return absenceLimits.shortMs;
+  if (isFixed || (isKnown && whyNoProgress(description, others) === 'too-few')) return absenceLimits.shortMs;
   // A database's failover may be far slower than that of a program.
   if (config.system !== undefined) return 1000 * holdLimitSeconds;
-  return Math.max(absenceLimits.usualMs, 2000 * (paceOf(config)?.failoverSeconds ?? 0));
+  return Math.max(absenceLimits.usualMs, 2000 * (description.pace.value?.failoverSeconds ?? 0));
 }

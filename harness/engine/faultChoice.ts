@@ -9,6 +9,7 @@ import type { OptionValues, System } from '../contract/system.ts';
 import { customFault } from '../faults/custom.ts';
 import { faultNamed, faults as builtInFaults, faultsDefault, survivedBy } from '../faults/index.ts';
 import { Unsupported } from '../guests/machine.ts';
+import type { RunPlan } from '../targets/systemUnderTest.ts';
 import { choose } from '../text/choice.ts';
 
 /** The part of a `SystemUnderTest` that faults depend on. */
@@ -39,10 +40,10 @@ export function untriedFaults(
 
 /** Warns that a program's claim to survive power loss cannot be tested, and says what is missing. */
 export function missingPowerLoss(
-  { target, config }: { readonly target: FaultTarget; readonly config: Pick<RunConfig, 'test'> },
+  { target, description, config }: Pick<RunPlan, 'description' | 'config'> & { readonly target: FaultTarget },
   runtime: RuntimeAbilities,
 ): readonly Phrase[] {
-  if (target.model.survivesPowerLoss !== true || config.test !== undefined) return [];
+  if (description.durability.value !== 'power-loss' || config.test !== undefined) return [];
   const why = whyNotInjectable('disk', target, runtime);
   return why === undefined ? [] : [message('power-loss-left-out', { why })];
 }

@@ -1,6 +1,6 @@
 /** Builds the run of a plan, in the same way for every command and both runtimes. */
 import { hookedFault } from '../contract/memberHooks.ts';
-import { paceOf, stretchOf } from '../contract/pace.ts';
+import { stretchOf } from '../contract/pace.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { withoutSteps } from '../directed/omissions.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
@@ -16,11 +16,11 @@ import type { Plan } from './plan.ts';
 const graceMs = 60_000;
 
 /** How long a run may take before it counts as hung. */
-export function deadlineMsOf({ target, model, config, workload }: Plan): number {
-  const settleMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
+export function deadlineMsOf({ target, description, config, workload }: Plan): number {
+  const settleMs = settlingFor(description.claim, config.guarantee)?.deadlineMs ?? 0;
   // Both healing and recovery may wait for a node to start.
   const restartsMs = 2 * (target.startupMs ?? 0) + rejoinMsOf({ target, config });
-  const endingMs = graceMs * stretchOf(paceOf(config));
+  const endingMs = graceMs * stretchOf(description.pace.value);
   const mainMs = config.timeLimitSeconds * 1000 + holdMaxMs(config.schedule) + absencesMaxMs(config);
   return mainMs + endingMs + settleMs + restartsMs + (workload.finalMs ?? 0);
 }
@@ -41,7 +41,9 @@ export function runnerOf(
   const options = {
     config,
     workload,
-    model,
+    description: plan.description,
+    membership: model.membership,
+    memberHooks: model.memberHooks,
     state,
     hasLiteralFaults,
     revision,

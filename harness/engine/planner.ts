@@ -9,11 +9,12 @@ import { UsageError } from '../contract/exit.ts';
 import type { LocatedFunction } from '../contract/functionName.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 import { message } from '../contract/messages/index.ts';
-import { paceOf, stretchOf } from '../contract/pace.ts';
-import { rosterOf, type Roster } from '../contract/roster.ts';
+import { stretchOf } from '../contract/pace.ts';
+import type { Roster } from '../contract/roster.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { OptionValues, System } from '../contract/system.ts';
+import { describeSystem, isLeaderless, type SystemDescription } from '../contract/systemDescription.ts';
 import { describeTarget } from '../contract/target.ts';
 import type { RoundsScript } from '../directed/rounds/roundsDirector.ts';
 import { briefFaults, splitFaults } from '../faults/briefFaults.ts';
@@ -31,7 +32,7 @@ import { drawSituations } from '../run/situations/draw.ts';
 import { optionName, optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
-import { replicationOf } from '../contract/replication.ts';
+import { mayFailOver } from '../contract/replication.ts';
 import { withFailover, type FailoverTiming } from './failoverPlan.ts';
 import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
 import type { readSchedule } from './scheduleFile.ts';
@@ -126,16 +127,20 @@ export function planSeeded<Model extends System>(
   const profile = target.profile(options);
   requireSupported(target, workload, options);
   const guarantee = chooseGuarantee(target, settings, workload, options);
+  const claim = target.claimFor?.(options, workload.name);
+  const definition = claim ? { ...model, claim: () => claim } : model;
+  const description = describeSystem(definition, { options, nodes, ...identity }, profile);
 
   const { faults, schedule, defaultFaults } = planFaults(target, settings, runtime, {
     ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
+    description,
     name: describeTarget({ model: model.name, ...identity }).name,
-    hasLeader: profile.leader !== undefined || model.leaderless !== true,
+    hasLeader: profile.leader !== undefined || !isLeaderless(description),
     hasSituations: allowsSituations(settings) && suitsSituations({ ...identity, nodes, timeLimitSeconds }),
   });
   target.validateFaults?.(faults);
   const isScripted = (settings.entries ?? settings.schedule) !== undefined;
-  const stretch = isScripted ? 1 : stretchOf(paceOf(identity));
+  const stretch = isScripted ? 1 : stretchOf(description.pace.value);
   const config: RunConfig = {
     version: 1,
     model: model.name,
@@ -159,14 +164,14 @@ export function planSeeded<Model extends System>(
     ...(settings.schedule !== undefined && { scheduleFile: settings.schedule }),
     ...(settings.directed && { test: settings.directed.name }),
   };
-  const claim = target.claimFor?.(options, workload.name);
   return {
     target,
-    model: claim ? { ...model, claim: () => claim } : model,
+    model,
+    description,
     workload,
     profile,
     config: withFailover(
-      { config: withSituationDefaults(config, model, settings), model, profile },
+      { config: withSituationDefaults(config, model, settings), model, description },
       timingOf(settings, isScripted),
     ),
     defaultFaults,
@@ -226,6 +231,7 @@ interface Decided extends Pick<
   RunConfig,
   'options' | 'nodes' | 'seed' | 'faultIntervalSeconds' | 'timeLimitSeconds'
 > {
+  readonly description: SystemDescription;
   /** How the user knows the target. */
   readonly name: string;
   readonly hasLeader: boolean;
@@ -240,7 +246,7 @@ function planFaults(
 ): Pick<RunConfig, 'faults' | 'schedule'> & Pick<Plan, 'defaultFaults'> {
   const { model } = target;
   const { options, nodes, seed, faultIntervalSeconds, timeLimitSeconds, name, hasLeader } = decided;
-  const roster = rosterOf(model, options, nodes);
+  const { roster, durability } = decided.description;
   const { all: members } = roster;
   const adapted = (entries: readonly ScheduleEntry[]): readonly ScheduleEntry[] =>
     target.adaptSchedule?.(entries, nodes) ?? entries;
@@ -257,7 +263,10 @@ function planFaults(
 
   const applicable = applicableFaults(target, options, runtime);
   const mix = settings.faults === undefined ? settings.mix : undefined;
-  const usual = usualFaults(decided.hasSituations && target.isSimulatable === true, model.survivesPowerLoss);
+  const usual = usualFaults(
+    decided.hasSituations && target.isSimulatable === true,
+    durability.value === 'power-loss',
+  );
   const wanted =
     mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
     chooseFaults(settings.faults, applicable, model, usual);
@@ -300,15 +309,15 @@ function planFaults(
 
 /** The kinds of fault that no situation uses, such as changes of members, strike at random times beside the situations. */
 function situationSchedule(
-  { model, state }: SystemUnderTest,
-  decided: Decided,
+  { state }: SystemUnderTest,
+  { nodes, description }: Decided,
   stream: Prng,
   options: ScheduleOptions,
 ): readonly ScheduleEntry[] {
   const traits = {
-    nodes: decided.nodes,
-    hasLeader: model.leaderless !== true,
-    mayFailOver: replicationOf(model, decided).mayFailOver,
+    nodes,
+    hasLeader: !isLeaderless(description),
+    mayFailOver: mayFailOver(description.leadership, nodes),
     showsLogs: state?.logExtent !== undefined,
   };
   const drawn = drawSituations(stream.fork('situations'), traits, options);

@@ -43,7 +43,7 @@ interface ReportExtras {
 }
 
 export async function writeResults(
-  { config, model, workload }: Pick<Plan, 'config' | 'model' | 'workload'>,
+  { config, model, description, workload }: Pick<Plan, 'config' | 'model' | 'description' | 'workload'>,
   folder: RunFolder,
   outcome: Recorded & Partial<Pick<Execution, 'output'>>,
   results: Results,
@@ -68,7 +68,7 @@ export async function writeResults(
       outputOf: outputIn(folder.paths.nodes),
       changedOptions: changedOptions(config, model),
       mistake: directedTestNamed(config.test ?? '')?.mistake,
-      meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
+      meanings: meaningsOf({ config, workload, description }),
       ...(outcome.output && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),
       ...(states !== undefined && { states }),

@@ -6,7 +6,6 @@ import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 import { message } from '../contract/messages/index.ts';
-import { rosterOf } from '../contract/roster.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import { searchName, type Statement } from '../contract/statement.ts';
 import { passesQuorumSizes } from '../contract/submission.ts';
@@ -85,7 +84,7 @@ function planActions<Model extends System>(
   };
   const plan = planRun(target, settings, runtime);
   const cluster = clusterOf(plan.config);
-  const { entrances } = rosterOf(plan.model, plan.config.options, plan.config.nodes);
+  const { entrances } = plan.description.roster;
   const nodes = cluster.members.map((_, at) => at + 1);
   const proxy = cluster.members.includes(entrances[0]!) ? undefined : nodes.length + 1;
   const actions = draw(statement, { nodes, proxy }, seed);
@@ -96,7 +95,7 @@ function planActions<Model extends System>(
     scripted: (options) =>
       new Runner({
         ...options,
-        model: { ...options.model, deduplicates: false, claim: () => noClaim },
+        description: { ...options.description, deduplicates: false, claim: noClaim },
         skipsFirstWrite: beginsAtStartUp(actions),
         lead: (run) =>
           new SearchDirector({ actions, isReal: runtime === undefined }, statement, cluster, run),

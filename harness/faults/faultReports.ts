@@ -9,7 +9,7 @@ import { nsPerMs, type Op } from '../contract/event.ts';
 import { message, phrase, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
 import type { FaultReport } from '../contract/results.ts';
-import type { System } from '../contract/system.ts';
+import type { SystemDescription } from '../contract/systemDescription.ts';
 import { coveredNs, faultIntervals, losesMemory, type FaultInterval } from './intervals.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 
@@ -88,14 +88,13 @@ function totalWrites(events: readonly FaultEvent[]): FaultReport['writes'] {
  */
 export type LeaderAim = 'chance' | 'script' | 'none';
 
-/** `model` is undefined if a run folder does not hold it. */
 export function leaderAimOf(
   { test, submission, failover }: Pick<RunConfig, 'test' | 'submission' | 'failover'>,
-  model: Pick<System, 'leaderless'> | undefined,
+  { leadership }: Pick<SystemDescription, 'leadership'>,
 ): LeaderAim {
   // A proxy is there to hide the leader, so a directed test tries each node as a matter of course.
   if (test !== undefined) return submission?.manifest.proxy === undefined ? 'script' : 'none';
-  const hasLeader = model === undefined ? failover !== undefined : model.leaderless !== true;
+  const hasLeader = leadership.basis === 'unknown' ? failover !== undefined : leadership.value !== 'none';
   return hasLeader ? 'chance' : 'none';
 }
 

@@ -2,7 +2,6 @@
 import { nodeNumber, type NodeId } from '../base/ids.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { RunConfig } from '../contract/config.ts';
-import { rosterOf } from '../contract/roster.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { RunningCluster, StartContext } from '../targets/systemUnderTest.ts';
 import { loadAdapter } from '../targets/submission/adapter.ts';
@@ -33,7 +32,7 @@ export async function tryProgram(
   { folder, candidates, builtIns, mayDownload, kills, cuts, only }: TrialRequest,
   { signal, runOnHost }: Omit<StartContext, 'folder'>,
 ): Promise<Findings> {
-  const { target, config, model, profile } = await planTest(settings);
+  const { target, config, model, description, profile } = await planTest(settings);
   const system = await target.start(config, {
     folder,
     signal,
@@ -42,7 +41,7 @@ export async function tryProgram(
   const client = await system.connect();
   try {
     const { cluster } = system;
-    const { entrances, nodes } = rosterOf(model, config.options, config.nodes);
+    const { entrances, nodes } = description.roster;
     const prober = new Prober(cluster, client, entrances, signal);
     const readyMs = target.startupMs ?? 0;
     if (only === 'restart') {

@@ -51,7 +51,6 @@ import { roamingWarnings } from '../run/sessions.ts';
 
 export interface CheckRunInput extends RunFacts {
   readonly history: readonly Op[];
-  readonly claim: Claim;
   readonly workload: CheckedWorkload;
   /** Shared by all checkers. */
   readonly budget: Budget;
@@ -71,7 +70,7 @@ export interface CheckRunInput extends RunFacts {
   /** Set if the run cannot pass because of them. */
   readonly disturbances?: readonly Disturbance[] | undefined;
   /** Lets the reproduce command omit default values. */
-  readonly model?: ModelDefaults;
+  readonly model?: ModelDefaults | undefined;
 }
 
 /** What to check. The flags of `check` can ask for another spec or level, or read responses in another way. */
@@ -94,8 +93,8 @@ export function checkRun(input: CheckRunInput): Results {
   return judgeHistory(input).results;
 }
 
-function claimQuestion({ history, workload, claim, config }: CheckRunInput): Question {
-  const plan = claimPlan(workload, claim, config.guarantee);
+function claimQuestion({ history, workload, description, config }: CheckRunInput): Question {
+  const plan = claimPlan(workload, description.claim, config.guarantee);
   return { history: History.of(history), spec: specOfWorkload(workload), plan };
 }
 
@@ -124,7 +123,8 @@ function outcomeOf(
 }
 
 export function judgeHistory(input: CheckRunInput): Judgement {
-  const { config, claim, workload, isBrief = false } = input;
+  const { config, workload, isBrief = false } = input;
+  const { claim } = input.description;
   const question = questionOf(input);
   const { history, spec } = question;
   const events = faultEventsIn(input.history);
@@ -229,7 +229,7 @@ function warningsOfChecks(
 ): readonly Phrase[] {
   return [
     ...singleNodeWarnings(checkers.get('convergence')),
-    ...conflictWarnings(checkers.get('no-lost-writes'), input.claim.writeOrder),
+    ...conflictWarnings(checkers.get('no-lost-writes'), input.description.claim.writeOrder),
     ...rejectionWarnings(checkers.get('stats')),
     ...discardWarnings(input.history, observers, input.observed?.replyPatterns),
     ...quietErrorWarnings(input.history, input, observers),
@@ -241,7 +241,7 @@ function warningsOfFaults(
   history: History,
   faults: Results['faults'],
 ): readonly Phrase[] {
-  const aim = leaderAimOf(input.config, input.model);
+  const aim = leaderAimOf(input.config, input.description);
   // A function may mean to ask a dead node, or to send nothing during a fault.
   if (input.workload.isTestFunction) return faultWarnings(input.history, {}, aim);
   return [
@@ -272,10 +272,10 @@ function confirmedReports(
 /** A description of each of the run's checkers, by name. */
 export function meaningsOf({
   config,
-  claim,
+  description,
   workload,
-}: Pick<CheckRunInput, 'config' | 'claim' | 'workload'>): Readonly<Record<string, Phrase>> {
-  const { measures, always, edgeCases } = claimPlan(workload, claim, config.guarantee);
+}: Pick<CheckRunInput, 'config' | 'description' | 'workload'>): Readonly<Record<string, Phrase>> {
+  const { measures, always, edgeCases } = claimPlan(workload, description.claim, config.guarantee);
   const ofLevels = guarantees.flatMap((level) => workload.checker(level) ?? []);
   return Object.fromEntries(
     [...measures, ...ofLevels, ...always, ...(edgeCases && workload.edgeCases ? [edgeCases] : [])].map(
@@ -285,10 +285,11 @@ export function meaningsOf({
 }
 
 /** Violations are expected under faults that the system does not claim to survive. */
-export function unclaimedFaultWarnings({ config, model }: Pick<CheckRunInput, 'config' | 'model'>): Phrase[] {
-  return config.faults
-    .filter((fault) => !claimsToSurvive({ config, model }, fault))
-    .map((fault) => message('unclaimed-fault', { model: config.model, fault }));
+export function unclaimedFaultWarnings(run: Pick<RunFacts, 'config' | 'description'>): Phrase[] {
+  const { faults, model } = run.config;
+  return faults
+    .filter((fault) => !claimsToSurvive(run, fault))
+    .map((fault) => message('unclaimed-fault', { model, fault }));
 }
 
 function reasonOf(name: string, verdict: Verdict | undefined): Phrase[] {

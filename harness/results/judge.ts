@@ -16,7 +16,6 @@ import { faultEventsIn } from '../contract/faultEvent.ts';
 import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import { stallKind, type Problem, type Results } from '../contract/results.ts';
-import type { System } from '../contract/system.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { History } from '../history/columns/history.ts';
 import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
@@ -25,14 +24,13 @@ import { injectedFaults } from './evidence/faults.ts';
 import { withFailure, withoutRestartWarnings } from './internalFailure.ts';
 import { withMaelstromRules } from './maelstrom/rules.ts';
 import { withLoadWarning } from './traffic.ts';
-import { untestedSyncs } from './untestedSyncs.ts';
+import { syncWarnings } from './untested.ts';
 
 /** The parts of a plan that say what a run has to show. */
 export interface JudgedPlan extends Pick<
   CheckRunInput,
-  'config' | 'workload' | 'inCampaign' | 'defaultFaults'
+  'config' | 'description' | 'model' | 'workload' | 'question' | 'inCampaign' | 'defaultFaults'
 > {
-  readonly model: System;
   /** A simulated run with the settings of a real one. The traffic of any other seed says nothing about a challenge. */
   readonly isMeasured?: boolean;
   readonly target?: {
@@ -44,18 +42,15 @@ export interface JudgedPlan extends Pick<
   };
 }
 
-/** A plan as a run folder holds it: with the system's claim, but not always with its definition. */
-export type ClaimedPlan = Omit<JudgedPlan, 'model'> & Pick<CheckRunInput, 'model' | 'claim' | 'question'>;
-
 /** How much work to spend. Too little makes a verdict unknown, but never wrong. */
 export type JudgeEffort = Pick<CheckRunInput, 'budget' | 'isBrief' | 'depth'>;
 
 export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Results {
-  return judgement({ ...plan, claim: plan.model.claim(plan.config.options) }, recorded, effort).results;
+  return judgement(plan, recorded, effort).results;
 }
 
 /** The results, with the findings behind them. */
-export function judgement(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
+export function judgement(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
   const { disturbances = [], ...undisturbed } = recorded;
   if (disturbances.length === 0) return judgeRecord(plan, undisturbed, effort);
   const run = { ...plan, history: recorded.history, disturbances };
@@ -67,15 +62,15 @@ export function judgement(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEf
   return { results: withDisturbances(results, disturbances), outcome };
 }
 
-function judgeRecord(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
+function judgeRecord(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
   if (recorded.problem !== undefined) return untested(plan, recorded, recorded.problem, effort);
   const { results, outcome } = checkHistory(plan, recorded, effort);
   const observed = withoutDoubtOfPass(withObservations(results, plan, recorded));
   return { results: withLimitsOfPass(observed, plan), outcome };
 }
 
-function withLimitsOfPass(results: Results, { config }: ClaimedPlan): Results {
-  const limits = results.valid === true ? untestedSyncs(config) : [];
+function withLimitsOfPass(results: Results, plan: JudgedPlan): Results {
+  const limits = results.valid === true ? syncWarnings(plan) : [];
   return limits.length === 0
     ? results
     : withCoded({ ...results, warnings: [...results.warnings, ...limits] });
@@ -89,7 +84,7 @@ function withoutDoubtOfPass(results: Results): Results {
 }
 
 /** Adds what the history does not show. */
-function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recorded): Results {
+function withObservations(ofHistory: Results, plan: JudgedPlan, recorded: Recorded): Results {
   const { failure, linkCounts, interrupted = false } = recorded;
   const checked = withoutRestartWarnings(withSamples(ofHistory, recorded), recorded);
   const observed =
@@ -108,20 +103,20 @@ function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recor
   return withLoadWarning(extended, recorded.busyShare);
 }
 
-function checkHistory(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
-  const { config, model, workload, inCampaign, claim, question } = plan;
+function checkHistory(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
+  const { config, model, workload, inCampaign, description, question } = plan;
   const { history, abandoned, interrupted, probes, linkCounts, warnings = [] } = recorded;
   const faults = workload.isTestFunction ? [...injectedFaults(faultEventsIn(history))] : config.faults;
   return judgeHistory({
     ...effort,
     history,
     config,
-    ...(model && { model }),
+    model,
     workload,
     inCampaign,
     abandoned,
     interrupted,
-    claim,
+    description,
     question,
     linkCounts,
     observed: recorded.observed,
@@ -154,7 +149,7 @@ function withSamples(results: Results, { sampled, failure }: Recorded): Results 
 }
 
 function untested(
-  plan: ClaimedPlan,
+  plan: JudgedPlan,
   { history, disturbances }: Recorded,
   problem: Problem,
   effort: JudgeEffort,

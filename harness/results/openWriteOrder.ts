@@ -1,7 +1,6 @@
 /** Settles a pass of `no-lost-writes` that depends on an order of writes which the claim leaves open. */
 import type { Checker } from '../checkers/checker.ts';
 import { lostConflictsIn } from '../checkers/objects/writeConflicts.ts';
-import type { Claim } from '../contract/claim.ts';
 import { message } from '../contract/messages/index.ts';
 import { unknownVerdict } from '../contract/verdict.ts';
 import { lossCheckerOf, writeOrderOf } from '../run/lossChecker.ts';
@@ -10,13 +9,12 @@ import type { CheckedWorkload } from './claimPlan.ts';
 import type { RunFacts } from './evidence/index.ts';
 
 interface ClaimedRun extends RunFacts {
-  readonly claim: Claim;
   readonly workload: CheckedWorkload;
 }
 
 export function settlingWriteOrder(
   plan: CheckPlan,
-  { claim, config, observed, workload }: ClaimedRun,
+  { description: { claim }, config, observed, workload }: ClaimedRun,
 ): CheckPlan {
   // Only a test or a system definition has a field for it.
   if (claim.writeOrder !== undefined || config.system === undefined) return plan;

@@ -4,6 +4,7 @@ import type { FailoverReport } from '../contract/failover.ts';
 import { listOf, message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Ledger, Results, Untested } from '../contract/results.ts';
 import type { FaultKind } from '../contract/system.ts';
+import { losesPower } from '../faults/disk.ts';
 import { possibleAmong, usualFaults } from '../faults/index.ts';
 import { witnessesOfFault, tookEffect } from './evidence/faults.ts';
 import { leftOutFaults } from './evidence/links.ts';
@@ -32,7 +33,7 @@ const repeatedBy: Readonly<Record<string, Untested['code']>> = {
   'syncs-left-out': 'faults',
 };
 
-type Run = Pick<RunFacts, 'config' | 'model' | 'defaultFaults'>;
+type Run = Pick<RunFacts, 'config' | 'description' | 'defaultFaults'>;
 type Findings = Pick<Results, 'failover' | 'situations'> & {
   readonly guarantee: Pick<Results['guarantee'], 'instead'>;
 };
@@ -86,10 +87,10 @@ export function withoutUntestedWarnings<Shown extends Pick<Results, 'warnings' |
 
 /** The faults that the system claims to survive and that could reach it, but of whose kind none took effect. */
 function claimedFaults(run: Run, ledger: Ledger): readonly string[] {
-  const { config, model } = run;
+  const { config, description } = run;
   const wasSeen = (fault: string): boolean =>
     witnessesOfFault(fault).every((witness) => witness in ledger) && tookEffect(fault, ledger);
-  const claimed = model?.survives(config.options) ?? [];
+  const claimed = description.survives.value ?? [];
   const missing = Object.entries(kindFaults).flatMap(([kind, fault]) => {
     // A power loss is also a crash.
     const isTested = wasSeen(fault) || (fault === 'kill' && wasSeen(kindFaults.disks));
@@ -102,17 +103,22 @@ function claimedFaults(run: Run, ledger: Ledger): readonly string[] {
 }
 
 /** A usual fault is missing from the defaults only if the runtime cannot inject it. A warning then says what it needs. */
-function isImpossible(fault: string, { config, defaultFaults }: Run): boolean {
-  const claimsPowerLoss = (config.submission?.manifest ?? config.maelstrom)?.survivesPowerLoss;
+function isImpossible(fault: string, { description, defaultFaults }: Run): boolean {
+  const claimsPowerLoss = description.durability.value === 'power-loss';
   return usualFaults(false, claimsPowerLoss).includes(fault) && defaultFaults?.includes(fault) === false;
 }
 
 /** A kill leaves unsynced writes in place, so it says nothing about the syncs of a program that keeps its data. */
-function untestedSyncs({ config: { submission, maelstrom, faults } }: Run): readonly Untested[] {
-  const isDurable = submission ? submission.manifest.durable !== false : maelstrom?.isDurable === true;
-  const isClaimed = (submission?.manifest ?? maelstrom)?.survivesPowerLoss === true;
-  if (!isDurable || isClaimed || faults.includes(kindFaults.disks)) return [];
+function untestedSyncs({ config, description }: Run): readonly Untested[] {
+  if (description.durability.value !== 'crashes' || config.faults.includes(kindFaults.disks)) return [];
   return [entry('syncs', message('untested-disk'), message('to-test-syncs'))];
+}
+
+/** The warning that says so after a pass. */
+export function syncWarnings({ config, description }: Run): readonly Phrase[] {
+  const { value = 'nothing' } = description.durability;
+  if (config.test !== undefined || losesPower(config.faults) || value === 'nothing') return [];
+  return [value === 'power-loss' ? message('syncs-left-out') : message('syncs-untested')];
 }
 
 /** `byTiming` is the remedy if only the faults or their timing stood in the way. */

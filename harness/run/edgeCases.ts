@@ -69,11 +69,10 @@ function isServing({ history, clients, progress, hasFinalReads, isAllDown }: Fin
 }
 
 /** The cases whose results follow both from the claim and from the levels that are checked. */
-function questionsOf(run: FinishedRun, { model, config }: RunnerOptions): readonly Question[] {
+function questionsOf(run: FinishedRun, { description: { claim } }: RunnerOptions): readonly Question[] {
   const { workload, clients, levels, roster } = run;
-  const claim = model.claim?.(config.options);
   // A write may leave earlier values as siblings, which no spec describes.
-  if (claim === undefined || claim.siblings === true) return [];
+  if (claim.siblings === true) return [];
   const isDefined = (premises: readonly EdgeCasePremise[], showsOwn: boolean): boolean =>
     isDefinedBy(premises, claim.guarantees, showsOwn) && isDefinedBy(premises, levels, showsOwn);
   const showsOwn = claim.showsOwn === true && !roster.isProxied;

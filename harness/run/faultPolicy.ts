@@ -1,5 +1,6 @@
 /** How far a run's faults can rely on the system under test. */
 import { testsReferenceModel } from '../contract/config.ts';
+import { isLeaderless } from '../contract/systemDescription.ts';
 import type { FaultInjectionOptions } from './faultInjection.ts';
 import type { RouteTrust } from './leader/leaderWatch.ts';
 import type { RunnerOptions } from './runnerOptions.ts';
@@ -17,7 +18,7 @@ export function faultPolicyOf(
   };
 }
 
-function trustOf({ config, model }: RunnerOptions): RouteTrust {
-  if (model.leaderless === true || testsReferenceModel(config)) return 'certain';
+function trustOf({ config, description }: RunnerOptions): RouteTrust {
+  if (isLeaderless(description) || testsReferenceModel(config)) return 'certain';
   return config.submission === undefined ? 'status' : 'hint';
 }

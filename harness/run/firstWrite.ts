@@ -11,6 +11,7 @@ import type { Action } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Exchanges, FirstWrite, WireOutcome } from '../contract/runtime.ts';
+import { isLeaderless, type SystemDescription } from '../contract/systemDescription.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import type { Workload } from '../generator/workload.ts';
 import { rwRegister } from '../specs/txn.ts';
@@ -20,8 +21,7 @@ export interface FirstWriteOptions {
   readonly config: Pick<RunConfig, 'test' | 'submission'>;
   readonly workload: Pick<Workload, 'needs' | 'spec'>;
   readonly profile: ApiProfile;
-  readonly entrances: readonly NodeId[];
-  readonly model: { readonly leaderless?: boolean };
+  readonly description: SystemDescription;
   /** A program gets as long to recover as to start. */
   readonly timings: { readonly recoveryTimeoutMs: number };
   readonly skipsFirstWrite?: boolean | undefined;
@@ -33,17 +33,17 @@ const pauseMs = 100;
 
 /** Undefined if the run starts at once. */
 export function firstWriteOf(options: FirstWriteOptions): FirstWrite | undefined {
-  const { config, profile, entrances, model, timings } = options;
+  const { config, profile, description, timings } = options;
   if (options.skipsFirstWrite === true) return undefined;
   // A write would advance one node's logical clock, and directed tests of leaderless stores rely on ties.
-  if (config.submission === undefined || (model.leaderless === true && config.test !== undefined))
+  if (config.submission === undefined || (isLeaderless(description) && config.test !== undefined))
     return undefined;
   const action = separateWriteOf(options, 'probe', 1);
   if (action === undefined) return undefined;
   const request = toWire(profile, action);
   const { timeoutMs = 0, readySeconds } = config.submission.manifest;
   return {
-    nodes: entrances,
+    nodes: description.roster.entrances,
     request,
     timeoutMs: Math.max(timeoutMinMs, timeoutMs),
     limitMs: readySeconds === undefined ? timings.recoveryTimeoutMs : readySeconds * 1000,

@@ -3,7 +3,6 @@
  * and does nothing if that already has what it would add.
  */
 import type { NodeId } from '../base/ids.ts';
-import { rosterOf } from '../contract/roster.ts';
 import { readsWithoutMs } from './absences/readsWithout.ts';
 import type { Next } from './director.ts';
 import { edgeCases } from './edgeCases.ts';
@@ -35,11 +34,11 @@ const followUps: readonly FollowUp[] = [
 
 /** The longest that all of them can take, with any wait before the final reads. */
 export function followUpsMs(options: RunnerOptions, timings: RunTimings, progress: ProgressCheck): number {
-  const { model, config, stalls } = options;
+  const { description, config, stalls } = options;
   const { finalReadsTimeoutMs } = timings;
-  const { isProxied } = rosterOf(model, config.options, config.nodes);
+  const { isProxied } = description.roster;
   // The timing of replicas that may be read directly.
-  const behindProxy = isProxied ? settlingFor(model.claim?.(config.options), config.guarantee) : undefined;
+  const behindProxy = isProxied ? settlingFor(description.claim, config.guarantee) : undefined;
   const replicasMs = behindProxy && surveyMs(timings) + finalReadsTimeoutMs + behindProxy.deadlineMs;
   const demandMs = stalls?.atEnd === undefined ? 0 : 2 * progress.limitMs;
   const withoutMs = isProxied && cutsEachNode(options) ? readsWithoutMs(config.nodes, timings) : 0;

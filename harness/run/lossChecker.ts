@@ -8,11 +8,11 @@ import { checkerOf } from '../verdict/levels.ts';
 
 /** The order that is claimed, or else the one that a test's single node or named leader implies. Undefined if it is open. */
 export function writeOrderOf(
-  claim: Claim | undefined,
+  claim: Claim,
   { system, nodes }: RunConfig,
   leader: LeaderObservations | undefined,
 ): WriteOrder | undefined {
-  if (claim?.writeOrder !== undefined || system === undefined) return claim?.writeOrder;
+  if (claim.writeOrder !== undefined || system === undefined) return claim.writeOrder;
   return nodes === 1 || leader?.isNamed === true ? 'log' : undefined;
 }
 

@@ -2,7 +2,7 @@
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
 import { testsReferenceModel } from '../contract/config.ts';
-import { paceOf, stretchOf } from '../contract/pace.ts';
+import { stretchOf } from '../contract/pace.ts';
 import { applies } from '../contract/revisions.ts';
 import { probeOf, type RecoveryOptions } from './recovery.ts';
 import type { RunnerOptions } from './runnerOptions.ts';
@@ -19,7 +19,7 @@ export function recoveryPolicyOf(
     profile,
     // A probe is a read, which could refresh what a node has cached.
     probe: quietMs > 0 ? null : probeOf(workload, serviceOf(profile)),
-    stretch: stretchOf(paceOf(config)),
+    stretch: stretchOf(options.description.pace.value),
   };
 }
 

@@ -16,7 +16,6 @@ import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
 import type { RunObservations } from '../contract/evidence.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
-import { rosterOf } from '../contract/roster.ts';
 import { roundEvents } from '../contract/round.ts';
 import { entranceEventOf } from '../checkers/objects/behindProxy.ts';
 import type { NodeResponse } from '../client/client.ts';
@@ -26,6 +25,7 @@ import type { RunConfig } from '../contract/config.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
+import { isLeaderless } from '../contract/systemDescription.ts';
 import { faultyPhase } from '../faults/schedule.ts';
 import { list } from '../generator/leaves.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
@@ -90,21 +90,20 @@ export class Runner implements Run {
   private finalReads = { endNs: 0, before: 0 };
 
   constructor(options: RunnerOptions) {
-    const { config, workload, model, profile = keyValueProfile } = options;
-    const roster = rosterOf(model, config.options, config.nodes);
+    const { config, workload, description, profile = keyValueProfile } = options;
+    const { claim, roster } = description;
     const { fronts, all, entrances, roles } = roster;
     const { port } = this;
     const send = port.send.bind(port);
     const requests = (this.requests = new BackgroundRequests(send));
-    const claim = model.claim?.(config.options);
     this.options = options;
     this.config = config;
     this.timings = { ...timingsDefault, ...options.timings };
     this.settling = settlingFor(claim, config.guarantee);
-    this.entranceEvent = this.settling && entranceEventOf(roster, model.leaderless === true);
-    this.responses = new ResponseFacts(profile, claim?.siblings === true);
+    this.entranceEvent = this.settling && entranceEventOf(roster, isLeaderless(description));
+    this.responses = new ResponseFacts(profile, claim.siblings === true);
     this.progress = new ProgressCheck({ ...options, port, requests, profile, timings: this.timings });
-    const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
+    const firstWrite = firstWriteOf({ ...options, profile, timings: this.timings });
     this.refusals = new RunRefusals({ ...options, profile, entrances });
     this.firstWrite = this.refusals.after(this.progress.observing(firstWrite));
     this.watcher = options.stalls && this.progress.watch;
@@ -118,8 +117,7 @@ export class Runner implements Run {
       profile,
       revision: options.revision,
       refusals: this.refusals.reader,
-      deduplicates:
-        typeof model.deduplicates === 'function' ? model.deduplicates(config.options) : model.deduplicates,
+      deduplicates: description.deduplicates,
       sessions: sessionsFor(claim, config.guarantee),
       converges: this.settling,
       ...(options.lead === undefined && randomRunFor(claim, config.guarantee, options.revision)),
@@ -143,8 +141,8 @@ export class Runner implements Run {
       roles,
       fronts,
       // Proxies know only the nodes that existed when they started.
-      membership: fronts.length === 0 ? (model.membership ?? null) : null,
-      memberHooks: model.memberHooks,
+      membership: fronts.length === 0 ? (options.membership ?? null) : null,
+      memberHooks: options.memberHooks,
       ...faultPolicyOf(options),
       clients: this.clients,
       onStatus: (node, named) => this.progress.watch.onStatus(node, named),
@@ -464,8 +462,8 @@ export class Runner implements Run {
 
   private startFollowUps(hasFinalReads: boolean): void {
     const { port, clients, requests, timings, settling, history, faults, config } = this;
-    const { workload, model, leader, profile = keyValueProfile } = this.options;
-    const roster = rosterOf(model, config.options, config.nodes);
+    const { workload, description, leader, profile = keyValueProfile } = this.options;
+    const { claim, roster } = description;
     this.phase = 'final-reads';
     port.timers.set('phase', null);
     this.followUps = new FollowUps(this.options, {
@@ -477,7 +475,7 @@ export class Runner implements Run {
       isDirected: this.director !== undefined,
       catchUpMs: this.catchUpMs,
       levels: checkedLevels(this.options),
-      writeOrder: writeOrderOf(model.claim?.(config.options), config, faults.leaderWatch.observed),
+      writeOrder: writeOrderOf(claim, config, faults.leaderWatch.observed),
       isAllDown: faults.nodes.every((node) => faults.down.includes(node)),
       fixedLeader: leader ?? (config.submission?.manifest.leader && roster.nodes[0]),
       canCutFollower: canCutFollower(this.options),

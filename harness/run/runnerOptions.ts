@@ -1,9 +1,9 @@
 /** The options and timeouts of a run. */
 import type { NodeId } from '../base/ids.ts';
-import type { Claim } from '../contract/claim.ts';
-import type { Front, MembershipRequests, System, OptionValues } from '../contract/system.ts';
+import type { System } from '../contract/system.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
+import type { SystemDescription } from '../contract/systemDescription.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { StateSource } from '../contract/state.ts';
@@ -13,19 +13,10 @@ import type { StallSearch } from './progress/progressCheck.ts';
 export interface RunnerOptions {
   readonly config: RunConfig;
   readonly workload: Workload;
-  /** The properties of the model that the runner needs. */
-  readonly model: {
-    readonly leaderless?: boolean;
-    /** Whether a write may be retried with the same Request-Id. */
-    readonly deduplicates: System['deduplicates'];
-    /** Clients follow the claim's session requirements. Without a claim, they move between nodes. */
-    claim?(options: OptionValues): Claim;
-    /** The proxies in front of its nodes. */
-    readonly front?: Front;
-    readonly rolesAt?: NonNullable<System['rolesAt']>;
-    /** How to change its membership, if that is supported. */
-    readonly membership?: MembershipRequests;
-  } & Pick<System, 'protocol' | 'redundancy' | 'failoverTimeoutMs' | 'memberHooks'>;
+  readonly description: SystemDescription;
+  /** The ways to change its members, if it has any. */
+  readonly membership?: System['membership'];
+  readonly memberHooks?: System['memberHooks'];
   /** The node that the program is told to make its first leader. */
   readonly leader?: NodeId;
   /** For scenarios of the oldest revision, whose failures depend on it: faults guess the leader, and wait for restarts. */
@@ -110,7 +101,7 @@ export function clientTimings(
 /** The requested level, or else those that the system claims. */
 export function checkedLevels({
   config,
-  model,
-}: Pick<RunnerOptions, 'config' | 'model'>): readonly Guarantee[] {
-  return config.guarantee === null ? (model.claim?.(config.options).guarantees ?? []) : [config.guarantee];
+  description,
+}: Pick<RunnerOptions, 'config' | 'description'>): readonly Guarantee[] {
+  return config.guarantee === null ? description.claim.guarantees : [config.guarantee];
 }

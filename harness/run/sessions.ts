@@ -10,11 +10,11 @@ import { implies } from '../verdict/levels.ts';
  * move between nodes, which exposes stale reads.
  */
 export function sessionsFor(
-  claim: Pick<Claim, 'guarantees' | 'sessions'> | undefined,
+  claim: Pick<Claim, 'guarantees' | 'sessions'>,
   requested: Guarantee | null,
 ): Sessions {
-  const isClaimed = requested === null || claim?.guarantees.some((level) => implies(level, requested));
-  return (isClaimed ? claim?.sessions : undefined) ?? 'roaming';
+  const isClaimed = requested === null || claim.guarantees.some((level) => implies(level, requested));
+  return (isClaimed ? claim.sessions : undefined) ?? 'roaming';
 }
 
 /** In milliseconds. Stores that replicate in the background do so several times a second. */
@@ -25,18 +25,15 @@ const settlingDefault: ConvergenceTiming = { intervalMs: 500, deadlineMs: 10_000
  * also be requested for a system that does not claim it, and needs the same repeated reads.
  */
 export function settlingFor(
-  claim: Pick<Claim, 'converges'> | undefined,
+  claim: Pick<Claim, 'converges'>,
   requested: Guarantee | null,
 ): ConvergenceTiming | undefined {
-  return claim?.converges ?? (requested === 'convergence' ? settlingDefault : undefined);
+  return claim.converges ?? (requested === 'convergence' ? settlingDefault : undefined);
 }
 
 /** Whether the verdict depends on the final reads: replicas must converge, or acknowledged writes must survive. */
-function checksFinalState(
-  claim: Pick<Claim, 'guarantees'> | undefined,
-  requested: Guarantee | null,
-): boolean {
-  const levels = requested === null ? (claim?.guarantees ?? []) : [requested];
+function checksFinalState(claim: Pick<Claim, 'guarantees'>, requested: Guarantee | null): boolean {
+  const levels = requested === null ? claim.guarantees : [requested];
   const finalLevels = ['convergence', 'no-lost-writes', 'strong-snapshot-isolation'] as const;
   return levels.some((level) => finalLevels.some((final) => implies(level, final)));
 }
@@ -46,14 +43,14 @@ function checksFinalState(
  * run that forbids stale reads sees a rollback in its ordinary reads, and finds fewer stale reads if its keys change early.
  */
 function sparingFor(
-  claim: Pick<Claim, 'guarantees' | 'writeOrder'> | undefined,
+  claim: Pick<Claim, 'guarantees' | 'writeOrder'>,
   requested: Guarantee | null,
   revision: number | undefined,
 ): { readonly sparesKeys: boolean; readonly mayRollBack: boolean } {
-  const levels = requested === null ? (claim?.guarantees ?? []) : [requested];
+  const levels = requested === null ? claim.guarantees : [requested];
   const forbidsLosses = levels.some((level) => implies(level, 'no-lost-writes'));
   const forbidsStaleReads = levels.some((level) => implies(level, 'regular'));
-  const mayHideLoss = forbidsLosses && !forbidsStaleReads && claim?.writeOrder !== 'merged';
+  const mayHideLoss = forbidsLosses && !forbidsStaleReads && claim.writeOrder !== 'merged';
   return {
     sparesKeys: checksFinalState(claim, requested),
     mayRollBack: mayHideLoss && applies('uncovered-rollbacks', revision),
@@ -62,7 +59,7 @@ function sparingFor(
 
 /** What the clients do by themselves unless a script drives the run. */
 export function randomRunFor(
-  claim: Pick<Claim, 'guarantees' | 'writeOrder'> | undefined,
+  claim: Pick<Claim, 'guarantees' | 'writeOrder'>,
   requested: Guarantee | null,
   revision: number | undefined,
 ): ReturnType<typeof sparingFor> & { readonly asksEveryNode: boolean } {

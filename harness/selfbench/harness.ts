@@ -6,6 +6,7 @@ import autocannon from 'autocannon';
 import { join } from 'node:path';
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
+import { describeSystem } from '../contract/systemDescription.ts';
 import { HttpClient } from '../runtime/process/httpClient.ts';
 import type { RunningCluster } from '../targets/systemUnderTest.ts';
 import { driveRun } from '../runtime/process/processDriver.ts';
@@ -140,7 +141,7 @@ async function runHarness(
   try {
     await driveRun({
       // No deduplication, so that requests match autocannon's: each write is sent once, without a Request-Id.
-      run: new Runner({ config, workload: mixedLoad, model: { deduplicates: false } }),
+      run: new Runner({ config, workload: mixedLoad, description: describeSystem({}, config) }),
       cluster,
       deadlineMs: (config.timeLimitSeconds + 30) * 1000,
       record: (op) => {

@@ -17,6 +17,7 @@ import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { InvariantCheck, StateSource } from '../contract/state.ts';
 import type { Run } from '../contract/runtime.ts';
+import type { SystemDescription } from '../contract/systemDescription.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { RunPaths } from '../store/runFolder.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
@@ -107,7 +108,9 @@ export type TargetFields = Partial<Pick<RunConfig, 'bug' | 'submission' | 'syste
 
 /** Everything about a run that is decided before it starts. */
 export interface RunPlan<Model extends System = System> {
+  /** The system's definition. It supplies defaults and code, and `description` what is known about this run's system. */
   readonly model: Model;
+  readonly description: SystemDescription;
   readonly workload: Workload;
   readonly config: RunConfig;
   readonly profile: ApiProfile;

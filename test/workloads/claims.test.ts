@@ -19,6 +19,7 @@ import { inventory } from '../../workloads/inventory.ts';
 import { kafka } from '../../workloads/kafka.ts';
 import { queue } from '../../workloads/queue.ts';
 import { defaultConfig } from '../harness/run/defaultConfig.ts';
+import { described } from '../harness/run/described.ts';
 
 type Step = readonly [f: string, value: Json, result?: Json, type?: Op['type'], refusal?: Op['refusal']];
 
@@ -145,14 +146,16 @@ describe('a committed offset', () => {
 
 describe('a search that gives up', () => {
   function resultsOf(steps: readonly Step[]): Results {
-    return checkRun({
-      history: opsOf(steps),
-      config: { ...defaultConfig, workload: 'bank', faults: [] },
-      claim: { guarantees: ['strict-serializable'], because: '' },
-      workload: bank,
-      budget: nodeBudget(1e7),
-      faults: {},
-    });
+    return checkRun(
+      described({
+        history: opsOf(steps),
+        config: { ...defaultConfig, workload: 'bank', faults: [] },
+        claim: { guarantees: ['strict-serializable'], because: '' },
+        workload: bank,
+        budget: nodeBudget(1e7),
+        faults: {},
+      }),
+    );
   }
 
   // The read is wrong, but only a search of all subsets of these transfers can show it.

@@ -1,23 +1,19 @@
 /** Injects one failure during a load, using the same nemesis as all other faults (harness/faults). */
 import type { NodeId } from '../../base/ids.ts';
-import type { System } from '../../contract/system.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import type { FailureResults } from '../../contract/bench.ts';
-import type { RunConfig } from '../../contract/config.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
+import { isLeaderless, type SystemDescription } from '../../contract/systemDescription.ts';
 import { Nemesis } from '../../faults/nemesis.ts';
 
 /** The failures that apply to a system. Two nodes have no minority, and a leaderless system has no leader to kill. */
 export function possibleFailures({
-  model,
-  config,
+  description,
 }: {
-  readonly model: Pick<System, 'leaderless' | 'front'>;
-  readonly config: Pick<RunConfig, 'nodes' | 'options'>;
+  readonly description: SystemDescription;
 }): readonly FailureResults['failure'][] {
-  const { nodes, isProxied } = rosterOf(model, config.options, config.nodes);
+  const { nodes, isProxied } = description.roster;
   // Proxies hide which node is the leader.
-  const hasLeader = model.leaderless !== true && !isProxied;
+  const hasLeader = !isLeaderless(description) && !isProxied;
   return [
     ...(nodes.length > 1 ? (['node-down'] as const) : []),
     ...(nodes.length > 2 ? (['minority-cut'] as const) : []),

@@ -8,13 +8,11 @@
  * Completed operations are not stored: they go to the observer, and their events to the history.
  */
 import type { NodeId } from '../../base/ids.ts';
-import type { System } from '../../contract/system.ts';
-import type { OptionValues } from '../../contract/system.ts';
 import { createPrng } from '../../base/prng.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Command, Report, Run } from '../../contract/runtime.ts';
+import { isLeaderless, type SystemDescription } from '../../contract/systemDescription.ts';
 import type { Nemesis, NemesisStep } from '../../faults/nemesis.ts';
 import { RuntimePort } from '../../run/runtimePort.ts';
 import { Unresponsive } from '../unresponsive.ts';
@@ -32,9 +30,7 @@ import { Routes } from './routes.ts';
 import { Steadiness } from './steadiness.ts';
 
 export interface LoadOptions {
-  readonly model: Pick<System, 'leaderless' | 'front' | 'claim'>;
-  readonly options: OptionValues;
-  readonly nodes: number;
+  readonly description: SystemDescription;
   readonly profile: ApiProfile;
   readonly plan: LoadPlan;
   readonly seed: number | string;
@@ -75,9 +71,9 @@ export class LoadRun implements Run {
   private lastValue = 0;
 
   constructor(options: LoadOptions) {
-    const { model, plan, profile, observer, custom } = options;
+    const { description, plan, profile, observer, custom } = options;
     const prng = createPrng(options.seed).fork('load');
-    const { nodes, fronts, ...roster } = rosterOf(model, options.options, options.nodes);
+    const { nodes, fronts, ...roster } = description.roster;
     const entrances = options.entrances ?? roster.entrances;
     const { port, timers } = this;
     const { keyPrefix = '' } = plan;
@@ -85,12 +81,12 @@ export class LoadRun implements Run {
     this.options = options;
     this.nodes = nodes;
     // Proxies route requests to the leader themselves.
-    const hasLeader = model.leaderless !== true && !roster.isProxied;
+    const hasLeader = !isLeaderless(description) && !roster.isProxied;
     this.routes = new Routes(entrances, hasLeader, prng.fork('routes'));
     const clients = new Clients({
       nodes: entrances,
       routes: this.routes,
-      sessions: model.claim(options.options).sessions ?? 'roaming',
+      sessions: description.claim.sessions ?? 'roaming',
       profile,
       timeoutMs: plan.timeoutMs,
       prng: prng.fork('clients'),

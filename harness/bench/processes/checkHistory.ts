@@ -11,7 +11,7 @@ import type { Recorded } from '../../contract/recorded.ts';
 import { judge } from '../../results/judge.ts';
 import { phrasesOf, withCoded } from '../../contract/messages/index.ts';
 
-export type CheckedSystem = Pick<BenchSystem, 'model' | 'config' | 'workload'>;
+export type CheckedSystem = Pick<BenchSystem, 'model' | 'description' | 'config' | 'workload'>;
 
 /** Checks an ordinary run with faults and final reads against the whole claim. */
 export function checkFaultyRun(system: CheckedSystem, recorded: Recorded, budget: Budget): BenchVerdict {

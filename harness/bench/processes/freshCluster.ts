@@ -2,7 +2,6 @@
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../base/ids.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import type { DisturbanceWatch } from '../../runtime/process/disturbanceWatch.ts';
@@ -52,7 +51,7 @@ export async function withFreshCluster<T>(
   use: (fresh: FreshCluster) => Promise<T>,
 ): Promise<T> {
   const { target, model, config, network } = system;
-  const roster = rosterOf(model, config.options, config.nodes);
+  const { roster } = system.description;
   const entrances = target.runnerOptions?.(config).entrances ?? roster.entrances;
   // The nodes of a `--system` connect directly, so its network has no delays to look up.
   const delays = config.system === undefined && { latency: network.name };

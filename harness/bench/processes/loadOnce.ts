@@ -1,7 +1,6 @@
 /** One latency run, repeated if the machine was busy with something else. */
 import { deadlineBudget } from '../../checkers/budget.ts';
 import type { BenchVerdict, LoadResults, LoadRunResults, Times } from '../../contract/bench.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import { History } from '../../history/columns/history.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
 import { RegionTimes, type RegionRun } from '../load/regionTimes.ts';
@@ -46,8 +45,8 @@ const checkBudgetMs = 5000;
 export async function loadOnce(system: BenchSystem, settings: LoadSettings): Promise<LoadOnce> {
   const { load, seed, repeatsMax = repeatsDefault, signal } = settings;
   const { keys, lastsMs, warmUp } = { ...longEffort.real.run, ...settings };
-  const { model, config, network } = system;
-  const roster = rosterOf(model, config.options, config.nodes);
+  const { network } = system;
+  const { roster } = system.description;
   const plan = { ...planOf(load), network, keys, warmUp: settings.warm ? connectOnly : warmUp, lastsMs };
   const attempts: LoadOnce[] = [];
   do {

@@ -41,15 +41,13 @@ function probedOf({ late, ...count }: Omit<Probed, 'reads'> & { readonly late: r
 export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
   const { system, running, seed, signal, observer } = load;
   const plan = withTimeoutFor(system.network, load.plan);
-  const { target, model, workload, profile, config } = system;
+  const { target, description, workload, profile, config } = system;
   const [times, lag] = [new RunTimes(), new LatencyHistogram()];
   const probes = (plan.probes?.afterMs ?? []).map((afterMs) => ({ afterMs, fresh: 0, late: [] as number[] }));
   const watch = new MachineWatch();
   let machine: MachineState | null = null;
   const run = new LoadRun({
-    model,
-    options: config.options,
-    nodes: config.nodes,
+    description,
     profile,
     seed,
     plan,

@@ -28,8 +28,8 @@ export async function referenceFor(
   const { target, model, config, subject } = program;
   if (!takesQuorumSizes(target)) return undefined;
   const majority = Math.floor(config.nodes / 2) + 1;
-  const atMajorities = { options: { ...config.options, r: majority, w: majority } };
-  const isAbd = claimsLinearizable({ model, config: atMajorities });
+  const atMajorities = { ...config.options, r: majority, w: majority };
+  const isAbd = claimsLinearizable({ description: { claim: model.claim(atMajorities) } });
   const { n, r, w } = config.options;
   const options = { n: n!, r: r!, w: w!, ...(!isAbd && oneRoundOptions) };
   const planned = systemOf(

@@ -1,6 +1,5 @@
 /** Measures availability in virtual time during each failure that applies to a system. */
 import type { FailureResults } from '../../contract/bench.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
 import { outageOf, sampledMs } from '../load/outage.ts';
@@ -33,7 +32,7 @@ export async function failureOf(
   failure: FailureResults['failure'],
   effort = longEffort,
 ): Promise<FailureResults> {
-  const { isProxied } = rosterOf(system.model, system.config.options, system.config.nodes);
+  const { isProxied } = system.description.roster;
   const rate = Math.min(effort.sim.failureRate, isProxied ? proxiedPerSecond : Infinity);
   const shortestMs = Math.max(shortestOutageMs, sampledMs(rate));
   const outage = outageOf(system, failure, shortestMs);

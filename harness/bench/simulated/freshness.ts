@@ -42,9 +42,7 @@ export async function freshnessOf(
   settings: ProbeSettings,
 ): Promise<Pick<Staleness, 'fresh' | 'freshAfterMs'>> {
   const { afterMs, errorMax, readsMax = 0, doubtingReads = 0 } = settings;
-  const promisesFresh = system.model
-    .claim(system.config.options)
-    .guarantees.some((level) => implies(level, 'regular'));
+  const promisesFresh = system.description.claim.guarantees.some((level) => implies(level, 'regular'));
   const counts = afterMs.map((time): Count => ({ afterMs: time, reads: 0, fresh: 0 }));
   const prediction = predictSystem(system, machineLatenciesFor(system.network));
   for (let run = 0, imprecise = counts; imprecise.length > 0 && run < runsMax; run++) {

@@ -1,6 +1,5 @@
 /** Measures latency in an open loop, and how many versions behind the reads are. */
 import type { LoadResults } from '../../contract/bench.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import { History } from '../../history/columns/history.ts';
 import { loadResultsOf, RunTimes } from '../load/operationTimes.ts';
 import { RegionTimes } from '../load/regionTimes.ts';
@@ -28,8 +27,8 @@ export async function latenciesOf(
   versions: VersionsBehind,
   effort = longEffort,
 ): Promise<LoadResults> {
-  const { model, config, network } = system;
-  const roster = rosterOf(model, config.options, config.nodes);
+  const { network } = system;
+  const { roster } = system.description;
   const lastsMs = runDurationMs(mix, effort);
   const perSecond = effort.latencyRate;
   // The table of regions needs operations at every node. If the clients use only some, they get a run of their own.

@@ -31,12 +31,22 @@ export function loadOf({ readShare, keys }: Mix, pace: Pace, lastsMs: number, wa
 
 /** Returns the history. Throws Unresponsive if a user's program crashed or was abandoned, and Error if a reference model did. */
 export async function simulateLoad(
-  { target, model, workload, profile, network, config, simulate, delaysOnlyLinks }: VirtualSystem,
+  {
+    target,
+    model,
+    description,
+    workload,
+    profile,
+    network,
+    config,
+    simulate,
+    delaysOnlyLinks,
+  }: VirtualSystem,
   asked: LoadPlan,
   purpose: string,
   observer: LoadObserver,
 ): Promise<readonly Op[]> {
-  const { options, nodes } = config;
+  const { nodes } = config;
   const plan = withTimeoutFor(network, asked);
   const seed = `${config.seed}/${purpose}`;
   const entrances = target.runnerOptions?.(config).entrances;
@@ -46,7 +56,7 @@ export async function simulateLoad(
       : (customOperations(workload) ?? generatedOperations(workload, nodes, serviceOf(profile)));
   const { history, failure, abandoned } = await simulate({
     personality: personalityFor(network, delaysOnlyLinks),
-    run: new LoadRun({ model, options, nodes, profile, plan, seed, observer, entrances, custom }),
+    run: new LoadRun({ description, profile, plan, seed, observer, entrances, custom }),
     prng: createPrng(seed).fork('world'),
     limitMs: deadlineMsOf(plan),
     isUnmonitored: true,

@@ -1,7 +1,6 @@
 /** A subject of a benchmark in virtual time. Measurements treat a reference model and a user's program alike. */
 import type { CampaignOptions } from '../../campaign/campaign.ts';
 import { referenceSubject, type SimSubject } from '../../campaign/serve.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import { simulate, type RunSetup, type Simulated } from '../../simulator/simulation.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { BenchSystem, ReferenceSystem } from '../system.ts';
@@ -29,7 +28,7 @@ const timeLimitSeconds = 8;
 export function virtualReference(system: ReferenceSystem): VirtualSystem {
   const { model, config } = system;
   const { options } = config;
-  const { nodes } = rosterOf(model, options, config.nodes);
+  const { nodes } = system.description.roster;
   return {
     ...system,
     // The simulator passes requests directly, whatever the transport.

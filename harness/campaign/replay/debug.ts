@@ -1,7 +1,6 @@
 /** `sim --replay RUN --debug NODE`: plays the stored scenario once, with one node under its debugger. It stores nothing. */
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import { selectsProgram } from '../campaign.ts';
 import type { SimOptions } from '../simulate.ts';
 import { planScenario } from '../trials/scenario.ts';
@@ -27,8 +26,7 @@ export async function debugReplay(name: string, options: DebugOptions): Promise<
   if (flags.isolation !== undefined) throw new UsageError(message('debug.stored-sandbox'));
   return Workers.use(flags, signal, (workers) => {
     requireSameWorkload(stored, workers);
-    const { model, config } = planScenario(workers.campaign, scenario);
-    const { all } = rosterOf(model, config.options, config.nodes);
+    const { all } = planScenario(workers.campaign, scenario).description.roster;
     const node = all.find((one) => one === name);
     if (node === undefined) throw new UsageError(message('debug.no-node', { name, nodes: all.join(', ') }));
     return workers.debug({ kind: 'debug', scenario, node, language }, () => onStart(programPathOf(flags)));

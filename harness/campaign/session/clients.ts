@@ -16,6 +16,7 @@ import {
 } from '../../generator/generator.ts';
 import { stagger } from '../../generator/pace.ts';
 import type { Workload, WorkloadOptions } from '../../generator/workload.ts';
+import { checkedLevels } from '../../run/runnerOptions.ts';
 import type { RunPlan } from '../../targets/systemUnderTest.ts';
 import { choose } from '../../text/choice.ts';
 import { sessionLevels } from '../../verdict/run.ts';
@@ -63,8 +64,9 @@ export class SessionClients implements Generator {
   private isLoadOn = false;
   private written = 0;
 
-  constructor(pool: ClientPool, { workload, model, config }: RunPlan, entrances: readonly NodeId[]) {
-    const levels = config.guarantee === null ? model.claim(config.options).guarantees : [config.guarantee];
+  constructor(pool: ClientPool, plan: RunPlan, entrances: readonly NodeId[]) {
+    const { workload } = plan;
+    const levels = checkedLevels(plan);
     this.isRoaming =
       pool.workloadOptions.sessions === 'roaming' && levels.some((level) => sessionLevels.has(level));
     this.pool = pool;

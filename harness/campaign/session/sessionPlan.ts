@@ -2,7 +2,6 @@
 import { createPrng } from '../../base/prng.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import type { System } from '../../contract/system.ts';
 import { firstRevision } from '../../contract/revisions.ts';
 import { messageFault } from '../../faults/triggered.ts';
@@ -58,7 +57,7 @@ export function planSession<Model extends System>(
   const { model, config, workload } = plan;
   for (const pair of setup.set) choose('option', model.options, optionName(pair));
   choose('playground workload', sessionWorkloads, workload.name);
-  const { all, entrances } = rosterOf(model, config.options, config.nodes);
+  const { all, entrances } = plan.description.roster;
   const stranger = moves
     .flatMap((move) => ('between' in move ? move.between.flat() : 'node' in move ? [move.node] : []))
     .find((node) => !all.includes(node));

@@ -3,7 +3,7 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { Op } from '../../contract/event.ts';
-import { rosterOf, type Roster } from '../../contract/roster.ts';
+import type { Roster } from '../../contract/roster.ts';
 import { messageFault } from '../../faults/triggered.ts';
 import type { SimCluster } from '../../simulator/cluster.ts';
 import { Flights } from '../../simulator/flights.ts';
@@ -64,7 +64,7 @@ export class SessionRun {
     this.plan = plan;
     this.runner = run;
     this.director = director;
-    this.roster = rosterOf(model, options, config.nodes);
+    this.roster = plan.description.roster;
     this.cuts = new Cuts(this.roster.all);
     const { nodes } = this.roster;
     this.simulation = startSimulation({
@@ -95,7 +95,7 @@ export class SessionRun {
 
   /** The shortest election timeout; null if leaders are never replaced. */
   get failoverTimeoutMs(): number | null {
-    return this.plan.model.failoverTimeoutMs?.(this.plan.config.options) ?? null;
+    return this.plan.description.failoverTimeoutMs.value ?? null;
   }
 
   /** When the node will start an election, unless it hears from a leader; null if it will not. */

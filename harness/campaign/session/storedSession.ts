@@ -18,7 +18,7 @@ export function asPlayed(plan: TrialPlan, history: readonly Op[]): TrialPlan {
 
 /** Leaves out the warnings about random runs: a person aims the faults, and clients need not move between nodes. */
 export function sessionWarnings(
-  { model, config, session }: TrialPlan,
+  { description, config, session }: TrialPlan,
   { valid, warnings, faults, guarantee }: Results,
   history: readonly Op[],
 ): Phrase[] {
@@ -26,7 +26,7 @@ export function sessionWarnings(
     sessionLevels.has(config.guarantee ?? '') || session?.moves.some(({ kind }) => kind === 'start-load');
   const misleading = [
     ...faultWarnings([], faults),
-    ...(mayMove ? [] : claimScopeWarnings(model.claim(config.options), config.guarantee, guarantee)),
+    ...(mayMove ? [] : claimScopeWarnings(description.claim, config.guarantee, guarantee)),
   ].map(inEnglish);
   const kept = warnings.filter((warning) => !misleading.includes(warning));
   if (valid === false || history.at(-1)?.f !== unfinishedEvent) return kept;

@@ -1,5 +1,6 @@
 /** Shrinks a failed directed test, by running it without the steps on other keys. The same response must be wrong in the same way. */
 import type { Op } from '../../contract/event.ts';
+import { isLeaderless } from '../../contract/systemDescription.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { keyInTest, omissibleKeys, stepsOnKeys } from '../../directed/omissions.ts';
@@ -21,11 +22,11 @@ export async function shrinkTest(
   play: (scenario: Scenario) => Promise<PlayedTest | undefined>,
   attemptsMax: number,
 ): Promise<Scenario> {
-  const { config, model } = original.plan;
+  const { config, description } = original.plan;
   const test = directedTestNamed(config.test ?? '');
   const wanted = attemptsMax > 0 ? failureOf(original) : undefined;
   if (test === undefined || wanted === undefined) return whole;
-  const failed = { key: wanted.key, hasLeader: model.leaderless !== true };
+  const failed = { key: wanted.key, hasLeader: !isLeaderless(description) };
   const omissible = omissibleKeys(test, failed);
   let kept = omissible;
   let scenario = whole;

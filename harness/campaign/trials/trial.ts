@@ -17,12 +17,12 @@ import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { Crash } from '../../contract/crash.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import type { FileStatements } from '../../contract/source.ts';
 import { checkedIn, gaveUpWarnings, type Checked } from '../../results/checked.ts';
 import { unclaimedFaultWarnings } from '../../results/checkRun.ts';
 import { pooledIn, seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
 import { rejectionWarnings } from '../../results/evidence/rejections.ts';
+import { syncWarnings } from '../../results/untested.ts';
 import { undemandedProgress } from '../../run/progress/undemanded.ts';
 import type { PlannedRun } from '../../run/plannedRun.ts';
 import type { RunTimings } from '../../run/runnerOptions.ts';
@@ -40,7 +40,6 @@ import { withoutFailure } from '../../results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
 import { isVacuous, type RunOutcome } from '../../results/manyRuns.ts';
 import { decidingVerdicts, standingOf } from '../../results/standing.ts';
-import { untestedSyncs } from '../../results/untestedSyncs.ts';
 
 export type StallShape = 'no-write' | 'left-behind';
 
@@ -142,14 +141,14 @@ export function simulatePlan(plan: SimPlan<NodeModel>, trace?: Trace): Simulated
 
 export function modelSetupOf(plan: SimPlan<NodeModel>, trace?: Trace): SimulationSetup {
   const { model, flaw, config } = plan;
-  const { options, bug, nodes, latency } = config;
+  const { options, bug, latency } = config;
   // The simulator passes requests directly, whatever the transport.
   const clients = { profile: apiProfileOf(model, options), ...(latency === undefined && { timings }) };
   return {
     ...runSetupOf(plan, runnerOf(plan, clients)),
     ...{ model, options, bug, trace },
     ...(flaw !== undefined && { flaw }),
-    nodes: rosterOf(model, options, nodes).nodes,
+    nodes: plan.description.roster.nodes,
   };
 }
 
@@ -181,7 +180,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   // Rounds need not know the leader. Nor does each short seed if it is fixed, since there is no failover to miss.
   const isRounds = plan.config.test === undefined && isScripted(plan);
   const aim =
-    isRounds || plan.config.failover === 'fixed-leader' ? 'none' : leaderAimOf(plan.config, plan.model);
+    isRounds || plan.config.failover === 'fixed-leader' ? 'none' : leaderAimOf(plan.config, plan.description);
   const faults = seedFaults(plan, history, results.ledger);
   const counted = outcomeOfRun(results, simulated, {
     hasFault: faults.injected.length > 0,
@@ -197,13 +196,13 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...phrasesOf(results, results.warnings).filter(isAboutMaelstrom),
     ...gaveUpWarnings(results),
     ...singleNodeWarnings(results.checkers['convergence']),
-    ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),
+    ...conflictWarnings(results.checkers['no-lost-writes'], plan.description.claim.writeOrder),
     ...rejectionWarnings(results.checkers['stats']),
     ...(results.valid === false ? unclaimedFaultWarnings(plan) : []),
     ...(sampled?.warnings ?? []),
     ...(simulated.caveats ?? []),
     ...(plan.inCampaign && standingOf(results) === 'held' ? undemandedProgress(plan) : []),
-    ...(plan.inCampaign && outcome === 'passed' ? untestedSyncs(plan.config) : []),
+    ...(plan.inCampaign && outcome === 'passed' ? syncWarnings(plan) : []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
   ];
   return withCoded({

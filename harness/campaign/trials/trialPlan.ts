@@ -186,13 +186,13 @@ function withAddedFaults<Model extends System>(
     plan = withOpeningFault(plan, prng.fork('opening'));
     if (isMixed) plan = withSkewedClocks(plan, prng.fork('skew'));
   }
-  if (!isMixed || plan.model.survivesPowerLoss !== true) return plan;
+  if (!isMixed || plan.description.durability.value !== 'power-loss') return plan;
   return withKinds(withTimedPowerLosses(plan, prng.fork('power')));
 }
 
 /** For a seed of rounds or lapses. */
 function withPowerLosses<Model extends System>(plan: TrialPlan<Model>): TrialPlan<Model> {
-  if (plan.model.survivesPowerLoss !== true) return plan;
+  if (plan.description.durability.value !== 'power-loss') return plan;
   return withKinds(withScriptedPowerLosses(plan, plan.prng.fork('after-sends')));
 }
 
@@ -205,7 +205,7 @@ function withKinds<Model extends System>(plan: TrialPlan<Model>): TrialPlan<Mode
 
 /** A slow sync or a paused thread stops a part of a node, so it needs the same claim as a pause. */
 export function admitsDelays(plan: TrialPlan): boolean {
-  return isScripted(plan) && plan.model.survives(plan.config.options).includes('pauses');
+  return isScripted(plan) && plan.description.survives.value?.includes('pauses') === true;
 }
 
 function drawsDelays(plan: TrialPlan, { target, settings }: Campaign<System>): boolean {
@@ -249,8 +249,8 @@ function planRounds<Model extends System>(
     timeLimit: count * roundSecondsMax,
   };
   const plan = planProfile({ ...campaign, settings: open }, seed);
-  const { config, model, personality } = plan;
-  const changesMembers = wantsChanges && model.survives(config.options).includes('members');
+  const { config, description, personality } = plan;
+  const changesMembers = wantsChanges && description.survives.value?.includes('members') === true;
   const drawn = randomRounds(prng.fork('rounds'), { ...config, count, changesMembers });
   const busy = profileOf(campaign, seed) === syncsProfile ? busier(drawn, prng.fork('busier')) : drawn;
   const rounds = applies('asked-followers', campaign.revision)

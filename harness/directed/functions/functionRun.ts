@@ -12,7 +12,7 @@ import {
 } from '../../contract/functionCalls.ts';
 import { functionEvents, type TestEnding } from '../../contract/functionEvents.ts';
 import { applies } from '../../contract/revisions.ts';
-import { rosterOf, type Roster } from '../../contract/roster.ts';
+import type { Roster } from '../../contract/roster.ts';
 import type { Command, Report } from '../../contract/runtime.ts';
 import type { RunView } from '../../contract/runView.ts';
 import { noModelName } from '../../contract/submission.ts';
@@ -44,10 +44,10 @@ export class FunctionRun implements PlannedRun {
   private isOver = false;
 
   constructor(
-    { config, model, timings, revision, profile, entrances }: RunnerOptions,
+    { config, description, timings, revision, profile, entrances }: RunnerOptions,
     whyNotInjectable: FaultCallsOptions['whyNotInjectable'],
   ) {
-    const roster = rosterOf(model, config.options, config.nodes);
+    const { roster } = description;
     const { attemptTimeoutMs, performTimeoutMs } = { ...timingsDefault, ...timings };
     this.nodes = participantsOf(roster);
     this.requestTimeoutMs = Math.max(requestTimeoutMinMs, attemptTimeoutMs);

@@ -5,6 +5,7 @@ import { testsReferenceModel } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { applies } from '../../contract/revisions.ts';
 import { roundEvents, type Round, type RoundStart } from '../../contract/round.ts';
+import { isLeaderless } from '../../contract/systemDescription.ts';
 import { crashOf } from '../../faults/disk.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
 import type { RunnerOptions } from '../../run/runnerOptions.ts';
@@ -53,7 +54,7 @@ export class RoundsDirector implements Director {
   private prng: Prng = createPrng('rounds');
 
   constructor(script: RoundsScript, run: DirectedRun, operations: Operations, options: RunnerOptions) {
-    const { membership } = options.model;
+    const { membership } = options;
     this.run = run;
     this.options = options;
     this.operations = operations;
@@ -171,7 +172,7 @@ export class RoundsDirector implements Director {
   }
 
   private get isLeaderless(): boolean {
-    return this.options.model.leaderless === true && !this.run.progress.watch.seesLeaders;
+    return isLeaderless(this.options.description) && !this.run.progress.watch.seesLeaders;
   }
 
   /** Probes are the last resort: the deepest bugs need a leader that has not yet written in its term. */
@@ -211,9 +212,9 @@ export class RoundsDirector implements Director {
    * is a multiple of the pace, which would multiply in every round if such a wait counted.
    */
   private wasWaitNeedless(probingMs: number): boolean {
-    const { model, revision } = this.options;
+    const { description, revision } = this.options;
     if (!applies('steady-pace', revision)) return false;
-    return model.leaderless === true || probingMs <= this.run.progress.paceMs;
+    return isLeaderless(description) || probingMs <= this.run.progress.paceMs;
   }
 
   /** Moves on to the group's leader, or else to the node that served. Returns false if the group has to elect one first. */

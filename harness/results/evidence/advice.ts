@@ -29,10 +29,9 @@ export function withAdvice(gaps: readonly Gap[], run: RunFacts): readonly Gap[] 
   return [withCoded({ ...first, text: phrase`${phraseOf(first, first.text)}. ${advice}` }), ...others];
 }
 
-function adviceFor({ model, config }: RunFacts, gaps: readonly Gap[]): Phrase | undefined {
+function adviceFor({ description, config }: RunFacts, gaps: readonly Gap[]): Phrase | undefined {
   if (!testsReferenceModel(config)) return adviceForProgram(config);
-  if (model !== undefined && whyNoProgress({ model, config, profile: {} }) === 'too-few')
-    return message('advice.more-nodes', { nodes: config.nodes });
+  if (whyNoProgress(description) === 'too-few') return message('advice.more-nodes', { nodes: config.nodes });
   return adviceForModel(config, gaps);
 }
 

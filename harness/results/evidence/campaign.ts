@@ -7,8 +7,7 @@ import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
 import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
-import { rosterOf } from '../../contract/roster.ts';
-import type { System } from '../../contract/system.ts';
+import type { SystemDescription } from '../../contract/systemDescription.ts';
 import { possibleAmong } from '../../faults/index.ts';
 import { messageFault } from '../../faults/triggered.ts';
 import { injectedFaults, tookEffect } from './faults.ts';
@@ -29,7 +28,7 @@ export interface SeedFaults {
 }
 
 interface SeedPlan {
-  readonly model: System;
+  readonly description: SystemDescription;
   readonly config: RunConfig;
   /** The faults of the seed's profile. Absent if the user chose the faults. */
   readonly profileFaults?: readonly string[];
@@ -40,8 +39,8 @@ interface SeedPlan {
 const seedsPerFaultMin = 5;
 
 export function seedFaults(plan: SeedPlan, history: readonly Op[], ledger: Ledger = {}): SeedFaults {
-  const { model, config, profileFaults } = plan;
-  const processes = rosterOf(model, config.options, config.nodes).all.length;
+  const { description, config, profileFaults } = plan;
+  const processes = description.roster.all.length;
   const leftOut = leftOutFaults(plan, ledger);
   const planned = possibleAmong(processes, config.faults).filter((fault) => !leftOut.includes(fault));
   const isDue = (name: string): boolean =>

@@ -4,18 +4,17 @@ import type { Witness } from '../../contract/evidence.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Phrase } from '../../contract/messages/index.ts';
 import type { Recorded } from '../../contract/recorded.ts';
-import type { Declared } from '../../contract/replication.ts';
 import type { Sighting } from '../../contract/results.ts';
-import type { Claimant } from '../../faults/survival.ts';
+import type { SystemDescription } from '../../contract/systemDescription.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 
 /** What is known about a history that Ordeal recorded. */
-export interface RunFacts extends Claimant, Pick<Recorded, 'observed' | 'defaultFaults'> {
+export interface RunFacts extends Pick<Recorded, 'observed' | 'defaultFaults'> {
   readonly config: RunConfig;
-  readonly model?: (Claimant['model'] & Declared) | undefined;
+  readonly description: SystemDescription;
   readonly workload?: Pick<Workload, 'isTestFunction'>;
   /** The run is one seed of many. Some witnesses are then required of the whole campaign, not of this run. */
   readonly inCampaign?: true | undefined;

@@ -9,6 +9,7 @@ import { listOf, message, withCoded } from '../../contract/messages/index.ts';
 import { foundAnotherValue, hasStatus, returnedFalse } from '../../contract/operationError.ts';
 import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
 import { roundEvents } from '../../contract/round.ts';
+import { isLeaderless } from '../../contract/systemDescription.ts';
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import { causeOf, quoted } from './errors.ts';
@@ -98,7 +99,7 @@ function endOfTest({ history, events, run }: RunScene): number {
  * failures show no lack of service. O(events + failures × rounds).
  */
 function withoutCutOff(failures: readonly number[], { history, run }: RunScene): readonly number[] {
-  if (run.model?.leaderless === true) return failures;
+  if (isLeaderless(run.description)) return failures;
   const rounds = nemesisEventsOf(history).filter(({ f }) => f === roundEvents.start);
   const { start, end } = history.operations;
   return failures.filter((row) => {

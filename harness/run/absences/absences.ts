@@ -14,8 +14,6 @@ import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { ordinaryPace, paceOf } from '../../contract/pace.ts';
-import { replicationOf } from '../../contract/replication.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { isOfAbsences } from '../../faults/heldFault.ts';
@@ -196,16 +194,13 @@ export class Absences {
 
   /** False if clients write only at this node, so that no write could show a takeover. */
   private canAskOthers(node: NodeId): boolean {
-    const { profile, model, config } = this.options;
-    return (
-      profile?.writesAtFirst !== true || rosterOf(model, config.options, config.nodes).entrances[0] !== node
-    );
+    return this.options.profile?.writesAtFirst !== true || this.run.entrances[0] !== node;
   }
 
   private isTakeoverClaimed(others: readonly NodeId[]): boolean {
     const { faults, progress } = this.run;
-    const { model, config, awaitsCatchUp } = this.options;
-    const isElected = replicationOf(model, config).leadership === 'elected';
+    const { description, config, awaitsCatchUp } = this.options;
+    const isElected = description.leadership.value === 'elected';
     const isWhole = faults.down.length === 0 && others.length + 1 === config.nodes;
     return isElected && isWhole && awaitsCatchUp === true && progress.isDemandedOf(others);
   }

@@ -7,7 +7,6 @@
  */
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { message } from '../../contract/messages/index.ts';
-import { replicationOf } from '../../contract/replication.ts';
 import { exitWarning } from '../../faults/faultReports.ts';
 import { scriptStep, type FinishedRun, type Step } from '../followUp.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
@@ -38,9 +37,9 @@ const stepsMax = 2;
 /** The longest that it takes, or 0 if it is not demanded. A node that is still getting further by then is not accused. */
 export function catchUpMs(
   progress: ProgressCheck,
-  { model, config, awaitsCatchUp, stalls }: RunnerOptions,
+  { description, awaitsCatchUp, stalls }: RunnerOptions,
 ): number {
-  if (awaitsCatchUp !== true || !replicationOf(model, config).catchesUp) return 0;
+  if (awaitsCatchUp !== true || !description.catchesUp) return 0;
   return stepsMax * 2 * patienceMs({ progress, stalls }, Infinity);
 }
 

@@ -5,16 +5,17 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
-import { testsReferenceModel } from '../../contract/config.ts';
+import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
 import type { ProbeWrites, RunObservations } from '../../contract/evidence.ts';
 import { joined, listOf, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
-import { paceOf, slowestMsOf } from '../../contract/pace.ts';
-import { replicationOf, whyNoProgress, type Claimant } from '../../contract/replication.ts';
+import { slowestMsOf } from '../../contract/pace.ts';
+import { whyNoProgress } from '../../contract/replication.ts';
 import { stallKind, type InternalFailure } from '../../contract/results.ts';
-import { rosterOf, type Roster } from '../../contract/roster.ts';
+import type { Roster } from '../../contract/roster.ts';
 import type { FirstWrite, WireOutcome } from '../../contract/runtime.ts';
 import type { StateSource } from '../../contract/state.ts';
+import type { SystemDescription } from '../../contract/systemDescription.ts';
 import { openingMsOf } from '../../faults/schedule.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
@@ -32,7 +33,9 @@ export interface StallSearch {
   readonly isHurried?: boolean;
 }
 
-export interface ProgressCheckOptions extends Claimant {
+export interface ProgressCheckOptions {
+  readonly config: RunConfig;
+  readonly description: SystemDescription;
   readonly profile: ApiProfile;
   readonly workload: Workload;
   readonly state?: StateSource | undefined;
@@ -82,21 +85,18 @@ export class ProgressCheck {
   private sent = 0;
 
   constructor(options: ProgressCheckOptions) {
-    const { port, model, config } = options;
+    const { port, description, config } = options;
     this.options = options;
-    this.watch = new ClusterWatch(port, model.protocol !== undefined && options.state === undefined);
-    this.roster = rosterOf(model, config.options, config.nodes);
+    this.watch = new ClusterWatch(port, description.protocol !== undefined && options.state === undefined);
+    this.roster = description.roster;
     this.canProbe = probeAction(options, 0) !== undefined;
     this.hasServed = testsReferenceModel(config);
-    const failoverMs = model.failoverTimeoutMs?.(config.options) ?? null;
-    const { leadership } = replicationOf(model, config);
+    const failoverMs = description.failoverTimeoutMs.value;
+    const leadership = description.leadership.value;
     const assumedMs = leadership === 'none' ? assumedPaceMs.leaderless : assumedPaceMs.withLeader;
-    const { convergenceSeconds: _, ...pace } = paceOf(config) ?? {};
+    const { convergenceSeconds: _, ...pace } = description.pace.value ?? {};
     // A reference model draws its timeouts from up to twice its option.
-    this.paceMs =
-      testsReferenceModel(config) && failoverMs !== null
-        ? 2 * failoverMs
-        : Math.max(assumedMs, slowestMsOf(pace));
+    this.paceMs = failoverMs === undefined ? Math.max(assumedMs, slowestMsOf(pace)) : 2 * failoverMs;
     this.isPaceKnown = leadership !== 'elected' || pace.failoverSeconds !== undefined;
   }
 
@@ -155,7 +155,7 @@ export class ProgressCheck {
 
   isDemandedOf(group: readonly NodeId[]): boolean {
     if (!this.canProbe || !this.hasServed) return false;
-    return whyNoProgress(this.options, group) === undefined && !this.lacksVoters(group);
+    return whyNoProgress(this.options.description, group) === undefined && !this.lacksVoters(group);
   }
 
   /** With learners, a majority of the nodes need not be a majority of those that vote. */
@@ -169,7 +169,12 @@ export class ProgressCheck {
   /** Whether progress would be demanded of the whole cluster, had it accepted a probe. */
   get lacksOnlyProbe(): boolean {
     const wasNeverSent = this.postponed?.triesLeft === postponedTriesMax;
-    return this.canProbe && !this.hasServed && !wasNeverSent && whyNoProgress(this.options) === undefined;
+    return (
+      this.canProbe &&
+      !this.hasServed &&
+      !wasNeverSent &&
+      whyNoProgress(this.options.description) === undefined
+    );
   }
 
   /** Learns from the time that a group took to serve. */

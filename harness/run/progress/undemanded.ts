@@ -2,9 +2,8 @@
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import { replicationOf, whyNoProgress } from '../../contract/replication.ts';
-import { rosterOf } from '../../contract/roster.ts';
-import type { System } from '../../contract/system.ts';
+import { whyNoProgress } from '../../contract/replication.ts';
+import { isLeaderless, type SystemDescription } from '../../contract/systemDescription.ts';
 import { claimsToSurvive } from '../../faults/survival.ts';
 import type { Workload } from '../../generator/workload.ts';
 import { settlingFor } from '../sessions.ts';
@@ -12,7 +11,7 @@ import { probeAction } from './probes.ts';
 
 /** The parts of a plan that say whether progress is demanded. */
 export interface Planned {
-  readonly model: System;
+  readonly description: SystemDescription;
   readonly config: RunConfig;
   readonly profile: ApiProfile;
   readonly workload: Workload;
@@ -20,18 +19,17 @@ export interface Planned {
 
 /** Empty if progress is demanded, and for a directed test, whose steps say what has to succeed. */
 export function undemandedProgress(plan: Planned): readonly Phrase[] {
-  const { model, config } = plan;
+  const { description, config } = plan;
   if (config.test !== undefined || mustConvergeWithoutLeader(plan)) return [];
-  const { roles } = rosterOf(model, config.options, config.nodes);
+  const { roles } = description.roster;
   const isReplicated = config.nodes > 1 && Object.values(roles).some((nodes) => nodes.length > 1);
   const why = isReplicated ? reasonOf(plan) : undefined;
   return why === undefined ? [] : [message('progress-not-demanded', { why })];
 }
 
 /** Such replicas have no election to stall in, and the check of convergence needs each of them to serve and to catch up. */
-function mustConvergeWithoutLeader({ model, config }: Planned): boolean {
-  const mustConverge = settlingFor(model.claim(config.options), config.guarantee) !== undefined;
-  return mustConverge && replicationOf(model, config).leadership === 'none';
+function mustConvergeWithoutLeader({ description, config }: Planned): boolean {
+  return isLeaderless(description) && settlingFor(description.claim, config.guarantee) !== undefined;
 }
 
 function reasonOf(plan: Planned): Phrase | undefined {
@@ -43,15 +41,14 @@ function reasonOf(plan: Planned): Phrase | undefined {
   return message('progress-unclaimed-faults', { faults: unclaimed.join(', ') });
 }
 
-function declaredReasonOf(plan: Planned): Phrase | undefined {
-  const { model, config } = plan;
-  switch (whyNoProgress(plan)) {
+function declaredReasonOf({ description, config }: Planned): Phrase | undefined {
+  switch (whyNoProgress(description)) {
     case undefined:
       return undefined;
     case 'undeclared': {
       // Only a user's test or system definition, which is given by its path, can name a protocol.
       const isUsersOwn = /[\\/]/.test(config.system?.given ?? '');
-      const mayBeRaft = isUsersOwn && replicationOf(model, config).leadership !== 'fixed';
+      const mayBeRaft = isUsersOwn && description.leadership.value !== 'fixed';
       return mayBeRaft ? message('progress-needs-protocol') : message('progress-undeclared');
     }
     case 'unknown-parts':

@@ -8,7 +8,7 @@ import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import { applies } from '../../contract/revisions.ts';
 import type { Dialect } from './dialects.ts';
 import type { Manifest } from '../../contract/submission.ts';
-import { maelstromSurvives, type Durability } from '../../faults/survival.ts';
+import { maelstromSurvives, type MaelstromDurability } from '../../contract/systemDescription.ts';
 
 /** Maelstrom numbers nodes from n0, and many programs make n0 their leader. */
 export const firstNumber = 0;
@@ -19,12 +19,17 @@ const options = transactionOptions.map((option) =>
 );
 
 /** What a program's submission.json claims about its data. */
-export function durabilityOf(manifest?: Pick<Manifest, 'durable' | 'survivesPowerLoss'>): Durability {
+export function durabilityOf(
+  manifest?: Pick<Manifest, 'durable' | 'survivesPowerLoss'>,
+): MaelstromDurability {
   if (manifest?.durable !== true) return {};
   return { isDurable: true, ...(manifest.survivesPowerLoss === true && { survivesPowerLoss: true }) };
 }
 
-export function systemOf({ name, workload, claim, templates }: Dialect, durability: Durability = {}): System {
+export function systemOf(
+  { name, workload, claim, templates }: Dialect,
+  durability: MaelstromDurability = {},
+): System {
   return {
     name,
     summary: `a Maelstrom program for the workload ${name}`,

@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import type { MaelstromProgram } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { maelstromQuietMs } from '../../contract/maelstromRules.ts';
@@ -131,8 +130,8 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
 }
 
 /** Programs tend to crash on the first request of a workload that they do not implement. */
-function exitCheck(run: Run, { model, config }: RunPlan, program: string, dialect: Dialect): Preflight {
-  const survivors = new Survivors(run, rosterOf(model, config.options, config.nodes).all);
+function exitCheck(run: Run, { description }: RunPlan, program: string, dialect: Dialect): Preflight {
+  const survivors = new Survivors(run, description.roster.all);
   return {
     run: survivors,
     diagnose(history) {

@@ -6,7 +6,6 @@ import type { NodeId } from '../../base/ids.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { joined, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { openingMsOf } from '../../faults/schedule.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import { transportOf } from '../../contract/transport.ts';
 import { serviceOf } from '../../client/profile.ts';
 import type { Action } from '../../contract/action.ts';
@@ -59,7 +58,7 @@ const adapterFailed = {
 export function submissionPreflight(
   { manifest, folder }: Submission,
   run: Run,
-  { config, model, profile, workload }: RunPlan,
+  { config, description, profile, workload }: RunPlan,
   paths: RunPaths,
 ): Preflight {
   const service = serviceOf(profile);
@@ -67,7 +66,7 @@ export function submissionPreflight(
   const check = new ApiCheck({
     run,
     profile,
-    entrances: rosterOf(model, config.options, config.nodes).entrances,
+    entrances: description.roster.entrances,
     actionOf,
     printed: (node) => printedBy(paths.nodes, node),
     readyMs: readyMsOf(manifest),

@@ -129,7 +129,7 @@ describe('a test of Raft', function () {
     const scenario = recordSeed(campaign, 1).scenarioOf([]);
     assert.deepEqual(schemaProblems('scenario', { version: 1, options, scenario }), []);
     const earlier = { ...scenario, revision: 0 };
-    const reasons = [scenario, earlier].map((one) => whyNoProgress(planScenario(campaign, one)));
+    const reasons = [scenario, earlier].map((one) => whyNoProgress(planScenario(campaign, one).description));
     assert.deepEqual(reasons, [undefined, 'undeclared']);
   });
 });

@@ -8,6 +8,7 @@ import type { Action } from '../../../harness/contract/action.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
+import { describeSystem } from '../../../harness/contract/systemDescription.ts';
 import { workloadsOf } from '../../../harness/engine/workloadSupport.ts';
 import { checkRun } from '../../../harness/results/checkRun.ts';
 import { createRunFolder } from '../../../harness/store/runFolder.ts';
@@ -112,8 +113,15 @@ describe('a run and check of its folder', () => {
     const workload = workloadNamed(name);
     assert(workload);
     const config = configOf(model, name, described);
-    const claim = model.claim(config.options);
-    const results = checkRun({ history, config, claim, workload, budget: nodeBudget(1_000_000), faults: {} });
+    const description = describeSystem({ claim: (options) => model.claim(options) }, config);
+    const results = checkRun({
+      history,
+      config,
+      description,
+      workload,
+      budget: nodeBudget(1_000_000),
+      faults: {},
+    });
     const run = createRunFolder(config, { out: folder(), startedAt: new Date(0) });
     run.writeConfig(config);
     const writer = run.openHistory();

@@ -13,6 +13,7 @@ import type { Workload } from '../../../harness/generator/workload.ts';
 import { Runner } from '../../../harness/run/runner.ts';
 import { applied } from '../../workloads/atomicStore.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
+import { described } from '../run/described.ts';
 
 export interface Setup {
   readonly workload: Workload;
@@ -60,12 +61,14 @@ export function playPhases(setup: Setup): Phases {
   const endMs = 3.5 * phaseMs;
   const timing = { rate: 1000 / gapMs, timeLimitSeconds: (2 * endMs) / 1000, schedule };
   const claim = () => ({ guarantees: [], because: '', sessions });
-  const runner = new Runner({
-    config: { ...defaultConfig, ...timing, workload: workload.name, nodes, concurrency: clients },
-    model: { deduplicates: false, leaderless: true, claim },
-    ...{ workload, profile, revision },
-    timings: { leaderPollMs: endMs },
-  });
+  const runner = new Runner(
+    described({
+      config: { ...defaultConfig, ...timing, workload: workload.name, nodes, concurrency: clients },
+      model: { deduplicates: false, leaderless: true, claim },
+      ...{ workload, profile, revision },
+      timings: { leaderPollMs: endMs },
+    }),
+  );
   return new Cluster(setup).drive(runner, endMs);
 }
 

@@ -3,11 +3,13 @@ import { nodeId } from '../../../harness/base/ids.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import { campaignOf } from '../../../harness/campaign/campaign.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
-import { replicationOf, whyNoProgress } from '../../../harness/contract/replication.ts';
+import { defaultOptions } from '../../../harness/contract/options.ts';
+import { whyNoProgress } from '../../../harness/contract/replication.ts';
 import type { System } from '../../../harness/contract/system.ts';
 import { systemOf } from '../../../harness/targets/database/asSystem.ts';
 import { databases } from '../../../harness/targets/database/index.ts';
 import { validateSystem } from '../../../harness/targets/custom/validate.ts';
+import { described } from '../run/described.ts';
 import { plan as planOfTest } from '../targets/custom/inProcess.ts';
 import { missingProgram, needs } from '../../programs.ts';
 
@@ -32,18 +34,24 @@ describe('the progress that three nodes claim', () => {
     it(`${model} ${set.join(' ')}, with nodes ${numbers.join(', ')}`, () => {
       const plan = planTrial(campaignOf({ model, set, nodes: 3, timeLimit: 1 }), 0);
       const group = numbers.map((number) => nodeId(number));
-      assert.equal(whyNoProgress(plan, group) === undefined, ofReference);
-      const config = { ...plan.config, submission: {} } as RunConfig;
-      assert.equal(whyNoProgress({ ...plan, config }, group) === undefined, ofProgram);
+      assert.equal(whyNoProgress(plan.description, group) === undefined, ofReference);
+      const config = { ...plan.config, submission: { manifest: {} } } as RunConfig;
+      assert.equal(whyNoProgress(described({ ...plan, config }).description, group) === undefined, ofProgram);
     });
 });
 
 /** What follows for the whole cluster, and for its last two nodes. */
 function demandsOf(model: System, config: RunConfig): readonly unknown[] {
-  const { leadership, catchesUp } = replicationOf(model, config);
-  const claimant = { model, config, profile: {} };
+  const options = { ...defaultOptions(model), ...config.options };
+  const { description } = described({ model, config: { ...config, options } });
+  const { leadership, catchesUp } = description;
   const lastTwo = [nodeId(config.nodes - 1), nodeId(config.nodes)];
-  return [leadership, catchesUp, whyNoProgress(claimant), whyNoProgress(claimant, lastTwo)];
+  return [
+    leadership.value ?? leadership.basis,
+    catchesUp,
+    whyNoProgress(description),
+    whyNoProgress(description, lastTwo),
+  ];
 }
 
 const ofRaft = ['elected', true, undefined, undefined];
@@ -101,9 +109,7 @@ describe('what a database declares', () => {
   const etcd = databases.find(({ name }) => name === 'etcd')!;
 
   it('is Raft for etcd alone', () => {
-    const demanding = databases.filter(
-      (one) => whyNoProgress({ model: systemOf(one), config, profile: {} }) !== 'undeclared',
-    );
+    const demanding = databases.filter((one) => demandsOf(systemOf(one), config)[2] !== 'undeclared');
     assert.deepEqual(demanding, [etcd]);
     assert.deepEqual(demandsOf(systemOf(etcd), config), ofRaft);
   });

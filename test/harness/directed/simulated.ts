@@ -24,6 +24,7 @@ import { simulate } from '../../../harness/simulator/simulation.ts';
 import type { Trace } from '../../../harness/simulator/trace.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
+import { described } from '../run/described.ts';
 
 /** directedTests.test.ts plays every test on each of its models, without a bug, with these seeds. */
 export function passingSeeds(isDeep: boolean): readonly number[] {
@@ -86,21 +87,23 @@ export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = 
     bug: bug ?? null,
     nodes: Array.from({ length: nodes }, (_, at) => nodeId(at + 1)),
     personality: quietPersonality,
-    run: directedRun(test, { config, workload, model, profile: clientProfileOf(model, options) }),
+    run: directedRun(test, described({ config, workload, model, profile: clientProfileOf(model, options) })),
     prng,
     trace: given.trace,
     limitMs: 600_000,
   });
   if (failure !== null) throw new Error(`${test.name} on ${model.name}: ${failure.explanation}`);
-  const results = checkRun({
-    history,
-    config,
-    claim,
-    workload,
-    budget: nodeBudget(2_000_000),
-    isBrief: true,
-    faults: {},
-    model,
-  });
+  const results = checkRun(
+    described({
+      history,
+      config,
+      claim,
+      workload,
+      budget: nodeBudget(2_000_000),
+      isBrief: true,
+      faults: {},
+      model,
+    }),
+  );
   return { results, history, seconds: timeNs / 1e9 };
 }

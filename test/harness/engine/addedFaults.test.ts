@@ -11,7 +11,7 @@ import { openingMsOf } from '../../../harness/faults/schedule.ts';
 import { claimsToSurviveAll } from '../../../harness/faults/survival.ts';
 import { isAfterSend } from '../../../harness/faults/triggered.ts';
 import { reproLine } from '../../../harness/results/repro.ts';
-import { untestedSyncs } from '../../../harness/results/untestedSyncs.ts';
+import { syncWarnings } from '../../../harness/results/untested.ts';
 import { simRuntime } from '../../../harness/simulator/abilities.ts';
 import { openTarget } from '../../../harness/targets/index.ts';
 
@@ -67,7 +67,7 @@ describe('a claim to survive power loss', () => {
 
   it('is named by a pass of a durable program that had no power loss', async () => {
     const said = async (fields: object, flags = {}): Promise<string> =>
-      untestedSyncs((await seedsOf(fields, flags))[0]!.config)
+      syncWarnings((await seedsOf(fields, flags))[0]!)
         .map(inEnglish)
         .join();
     assert.match(await said({}), /syncs were not tested.*"survivesPowerLoss": true/);

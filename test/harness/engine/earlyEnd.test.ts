@@ -5,6 +5,7 @@ import type { Phase } from '../../../harness/contract/runView.ts';
 import { EarlyEnd } from '../../../harness/engine/earlyEnd.ts';
 import { planTest } from '../../../harness/engine/planTest.ts';
 import { withCheckers } from '../../../harness/targets/custom/checkers.ts';
+import { described } from '../run/described.ts';
 
 /** A write of 1, and then a read that returns `value`. */
 function historyReading(value: number | null): Op[] {
@@ -60,7 +61,7 @@ describe('the wait for a healed cluster', () => {
     const claim = () => ({ guarantees: ['no-lost-writes'], because: '', isStated: true }) as const;
     async function ends(settings: RunSettings) {
       const plan = await planTest({ ...settings, seed: 1 });
-      const stating = { ...plan, model: { ...plan.model, claim } };
+      const stating = described({ ...plan, model: { ...plan.model, claim } });
       const recorded = { history: historyReading(1), failure: null };
       const end = new EarlyEnd(stating, () => recorded, { advance: () => true });
       return [0, 60_000].some((elapsedMs) => end.reasonAt({ phase: 'final-reads', elapsedMs }));

@@ -11,6 +11,7 @@ import { runCommand } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
+import { described } from '../run/described.ts';
 
 describe('the index of runs', () => {
   const folder = temporaryFolder();
@@ -24,7 +25,9 @@ describe('the index of runs', () => {
     const { history } = parseDrawing(`p0  |- x: write 1 -|  |- x: read -> ${read} -|`);
     const claim = { guarantees: ['linearizable'], because: '' } as const;
     run.writeResults(
-      checkRun({ history, config, claim, workload: register, budget: nodeBudget(1e4), faults: {} }),
+      checkRun(
+        described({ history, config, claim, workload: register, budget: nodeBudget(1e4), faults: {} }),
+      ),
     );
     run.writeReport('');
   }

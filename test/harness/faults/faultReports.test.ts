@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { stated } from '../../../harness/contract/fact.ts';
 import { faultReports, faultWarnings, leaderAimOf } from '../../../harness/faults/faultReports.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Json } from '../../../harness/base/json.ts';
@@ -101,19 +102,22 @@ describe('the report of a fault', () => {
     const eachTried = [...guessed, ...history([200, 'each-node-tried', { attempts: 3 }])];
     const manifest = { name: 'a', model: 'raft', run: ['node'], proxy: { run: ['proxy'] } };
     const rows = [
-      [missed, {}, {}, /^no fault ever hit/],
-      [missed, {}, { leaderless: true }, /^$/],
+      [missed, {}, 'elected', /^no fault ever hit/],
+      [missed, {}, 'none', /^$/],
       [missed, { failover: 'required' }, undefined, /^no fault ever hit/],
       [missed, {}, undefined, /^$/],
-      [missed, { test: 'follower-down' }, {}, /^$/],
-      [guessed, {}, {}, /may have missed it$/],
-      [guessed, { test: 'follower-down' }, {}, /^$/],
-      [eachTried, { test: 'leader-lost' }, {}, /tried each node/],
-      [eachTried, { test: 'leader-lost', submission: { folder: '.', manifest } }, {}, /^$/],
+      [missed, { test: 'follower-down' }, 'elected', /^$/],
+      [guessed, {}, 'elected', /may have missed it$/],
+      [guessed, { test: 'follower-down' }, 'elected', /^$/],
+      [eachTried, { test: 'leader-lost' }, 'elected', /tried each node/],
+      [eachTried, { test: 'leader-lost', submission: { folder: '.', manifest } }, 'elected', /^$/],
     ] as const;
-    for (const [ops, config, model, expected] of rows) {
+    for (const [ops, config, leadership, expected] of rows) {
       const reports = faultReports(ops, { faults: ['kill'] });
-      assert.match(english(faultWarnings(ops, reports, leaderAimOf(config, model))).join(), expected);
+      assert.match(
+        english(faultWarnings(ops, reports, leaderAimOf(config, { leadership: stated(leadership) }))).join(),
+        expected,
+      );
     }
   });
 

@@ -12,6 +12,8 @@ import { english } from '../../english.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import type { Verdict } from '../../../harness/contract/verdict.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
+import { described } from '../run/described.ts';
+import type { RunChanges } from './evidence/runs.ts';
 
 const config = { ...defaultConfig, faults: [] };
 const good: Verdict = { valid: true, anomalies: [], stats: {} };
@@ -37,12 +39,12 @@ function input(
     claims = ['linearizable'],
     always = [],
     ...more
-  }: Partial<CheckRunInput> & {
+  }: RunChanges & {
     claims?: readonly Guarantee[];
     always?: readonly Checker[];
   } = {},
 ): CheckRunInput {
-  return {
+  return described({
     history,
     config,
     claim: { guarantees: claims, because: 'it says so' },
@@ -58,7 +60,7 @@ function input(
     budget: nodeBudget(1_000),
     faults: {},
     ...more,
-  };
+  });
 }
 
 describe('checking a run', () => {
@@ -173,7 +175,7 @@ describe('checking a run', () => {
     const workload = { ...base.workload, standIns: ['monotonic-reads'] as const };
     assert.deepEqual(checkRun({ ...base, workload }).guarantee.judged, ['monotonic-reads']);
     const claim = { guarantees: ['ccv'] as const, because: '' };
-    assert.deepEqual(checkRun({ ...base, workload, claim }).guarantee.judged, ['ccv']);
+    assert.deepEqual(checkRun(described({ ...base, workload, claim })).guarantee.judged, ['ccv']);
   });
 
   it('checks convergence only if the claim gives a convergence time', () => {
@@ -367,7 +369,7 @@ describe('checking a run', () => {
     const given = input({ linearizable: good }, { config: defaultConfig });
     const usual = { nodesDefault: 5, workloads: ['register'], options: [] };
     const of = (survived: readonly FaultKind[]): readonly string[] =>
-      checkRun({ ...given, model: { ...usual, survives: () => survived } }).warnings;
+      checkRun(described({ ...given, model: { ...usual, survives: () => survived } })).warnings;
     assert.deepEqual(of(['partitions', 'crashes', 'pauses']), []);
     assert.deepEqual(of(['partitions', 'pauses']), [
       'with these options, raft does not claim to survive kill faults',

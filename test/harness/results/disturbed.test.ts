@@ -8,6 +8,7 @@ import { planTest } from '../../../harness/campaign/trials/trialPlan.ts';
 import { campaignOf, withDefaults } from '../../../harness/campaign/campaign.ts';
 import type { JudgedPlan } from '../../../harness/results/judge.ts';
 import { isVoided, standingOf } from '../../../harness/results/standing.ts';
+import { described } from '../run/described.ts';
 import { event, heal, read, times, write } from './evidence/runs.ts';
 import {
   crash,
@@ -38,7 +39,7 @@ const after = (disturbance: Disturbance, run: Recorded, plan?: JudgedPlan): Resu
 
 function surviving(kind: 'crashes' | 'pauses'): JudgedPlan {
   const plan = runPlan();
-  return { ...plan, model: { ...plan.model, survives: () => ['partitions', kind] } };
+  return described({ ...plan, model: { ...plan.model, survives: () => ['partitions', kind] } });
 }
 
 describe('the judge of a disturbed run', () => {

@@ -13,6 +13,8 @@ import { withoutFailure } from '../../../harness/results/internalFailure.ts';
 import { judge, judgement, type JudgedPlan } from '../../../harness/results/judge.ts';
 import { decidingVerdicts, standingOf, type Standing } from '../../../harness/results/standing.ts';
 import { replyPatternsIn } from '../../../harness/targets/submission/replyPatterns.ts';
+import { defaultConfig } from '../run/defaultConfig.ts';
+import { described } from '../run/described.ts';
 import { call, event, fault, heal, read, times, write, type Step } from './evidence/runs.ts';
 import {
   crash,
@@ -75,7 +77,7 @@ describe('the judge', () => {
 
   it('requires recovery only if the system claims to survive every injected fault', () => {
     const plan = runPlan();
-    const fragile = { ...plan, model: { ...plan.model, survives: () => ['partitions'] as const } };
+    const fragile = described({ ...plan, model: { ...plan.model, survives: () => ['partitions'] as const } });
     const killedToo = recorded([...working, partition, fault('kill'), heal, read(1), noRecovery]);
     assert.deepEqual(codesOf(judged(killedToo, plan)), ['no-write']);
     assert.deepEqual(codesOf(judged(runs.stuck, fragile)), ['no-write']);
@@ -128,7 +130,7 @@ describe('the judge', () => {
   });
 
   it('checks no operation of a program that could not be tested, whatever the question', () => {
-    const plan = { ...runPlan(), claim: { guarantees: ['linearizable'], because: '' } } as const;
+    const plan = described({ ...runPlan(), claim: { guarantees: ['linearizable'], because: '' } });
     const effort = { budget: nodeBudget(100_000), isBrief: true };
     const asked = judgement(plan, runs.stale, effort).outcome;
     for (const question of [undefined, { history: asked.history, spec: undefined, plan: asked.plan }]) {
@@ -138,7 +140,7 @@ describe('the judge', () => {
   });
 
   it('gives the disturbance as the gap in the checks of a program that could not be tested', () => {
-    const plan = { ...runPlan(), claim: { guarantees: ['linearizable'], because: '' } } as const;
+    const plan = described({ ...runPlan(), claim: { guarantees: ['linearizable'], because: '' } });
     const disturbances = [{ kind: 'suspended', timeNs: 0, lengthMs: 20_000 }] as const;
     const run = { ...untestable('start'), disturbances };
     const { results, outcome } = judgement(plan, run, { budget: nodeBudget(100_000) });
@@ -312,19 +314,19 @@ describe('the faults that a stored run claims to survive', () => {
   for (const [name, config, expected] of rows)
     it(`are known for ${name}`, () => {
       assert.deepEqual(
-        all.filter((one) => claimsToSurvive({ config: { options: {}, ...config } }, one)),
+        all.filter((one) => claimsToSurvive(described({ config: { ...defaultConfig, ...config } }), one)),
         expected,
       );
     });
 
   it('must include every fault of the run for recovery to be required', () => {
     const mustRecover = (...faults: string[]): boolean =>
-      claimsToSurviveAll({ config: { options: {}, maelstrom, faults } });
+      claimsToSurviveAll(described({ config: { ...defaultConfig, maelstrom, faults } }));
     assert.deepEqual([mustRecover('partition', 'pause'), mustRecover('partition', 'kill')], [true, false]);
   });
 
   it('are all that a database accepts', () => {
-    const config = { options: {}, system: { given: 'etcd', version: null, claim } };
-    assert(claimsToSurvive({ config, model: { survives: () => [] } }, 'disk'));
+    const config = { ...defaultConfig, system: { given: 'etcd', version: null, claim } };
+    assert(claimsToSurvive(described({ config, model: { survives: () => [] } }), 'disk'));
   });
 });

@@ -14,6 +14,7 @@ import { temporaryFolder } from '../../e2e/folder.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import { check } from '../cli/check/inProcess.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
+import { described } from '../run/described.ts';
 
 type NemesisEvent = readonly [f: string, value: Json];
 
@@ -27,16 +28,18 @@ function historyOf(drawing: string, events: readonly NemesisEvent[] = []): Op[] 
 }
 
 function resultsOf(name: string, level: Guarantee, history: readonly Op[], faults: string[] = []): Results {
-  return checkRun({
-    ...{
-      history,
-      config: { ...config, faults },
-      budget: nodeBudget(100_000),
-      faults: faultReports(history, config),
-    },
-    claim: { guarantees: [level], because: '' },
-    workload: workloadNamed(name) ?? assert.fail(),
-  });
+  return checkRun(
+    described({
+      ...{
+        history,
+        config: { ...config, faults },
+        budget: nodeBudget(100_000),
+        faults: faultReports(history, config),
+      },
+      claim: { guarantees: [level], because: '' },
+      workload: workloadNamed(name) ?? assert.fail(),
+    }),
+  );
 }
 
 describe('lost writes', () => {

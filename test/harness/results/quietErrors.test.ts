@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { quietErrorWarnings } from '../../../harness/results/quietErrors.ts';
 import { english } from '../../english.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
+import { described } from '../run/described.ts';
 import { call, fault, historyOf, read, times, write, type Step } from './evidence/runs.ts';
 
 const warningsOf = (...steps: readonly Step[]): readonly string[] =>
-  english(quietErrorWarnings(historyOf(steps), { config: defaultConfig }, ['read']));
+  english(quietErrorWarnings(historyOf(steps), described({ config: defaultConfig }), ['read']));
 
 const error = '500 internal error';
 const served = times(8, write(1));

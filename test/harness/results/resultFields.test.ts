@@ -6,6 +6,7 @@ import type { Verdict } from '../../../harness/contract/verdict.ts';
 import { claimHeld, meaningsOf, type CheckRunInput } from '../../../harness/results/checkRun.ts';
 import { register } from '../../../workloads/register.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
+import { described } from '../run/described.ts';
 import { event, fault, heal, read, resultsOf, write } from './evidence/runs.ts';
 
 const config = { ...defaultConfig, faults: [] };
@@ -108,7 +109,7 @@ describe('the explanation of a violation', () => {
 
   it('describes only the checkers that the workload has', () => {
     const claim = { guarantees: [], because: '' };
-    const meanings = meaningsOf({ config, claim, workload: { ...workload, checker: () => null } });
+    const meanings = meaningsOf(described({ config, claim, workload: { ...workload, checker: () => null } }));
     assert.deepEqual(Object.keys(meanings).sort(), ['edge-cases', 'fresh', 'silent', 'staleness', 'stats']);
     assert.equal(meanings['fresh'], 'what fresh means');
   });

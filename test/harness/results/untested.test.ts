@@ -6,6 +6,7 @@ import type { SituationReports } from '../../../harness/contract/situation.ts';
 import { resultsOf } from '../../../harness/engine/results.ts';
 import { untestedIn, withoutUntestedWarnings } from '../../../harness/results/untested.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
+import { described } from '../run/described.ts';
 import { play } from '../run/situations/play.ts';
 
 function untestedWith(settings: RunSettings, language = 'en'): Record<string, string> {
@@ -33,7 +34,7 @@ describe('what a run did not test', () => {
 
   it('has no fault that the runtime could not inject', () => {
     const run = { config: defaultConfig, model: { survives: () => ['partitions', 'pauses'] as const } };
-    const untested = untestedIn({ ...run, defaultFaults: ['pause'] }, {}, { guarantee: {} });
+    const untested = untestedIn(described({ ...run, defaultFaults: ['pause'] }), {}, { guarantee: {} });
     assert.deepEqual(
       untested.map(({ how }) => how),
       ['--faults pause'],
@@ -61,7 +62,7 @@ describe('what a run did not test', () => {
 
   it('advises more time only for the situations that lacked it', () => {
     const textFor = (situations: SituationReports): string =>
-      untestedIn({ config: defaultConfig }, {}, { guarantee: {}, situations })
+      untestedIn(described({ config: defaultConfig }), {}, { guarantee: {}, situations })
         .map(({ what, how }) => `${what}: ${how}`)
         .join();
     const [once, twice, never] = [1, 2, 0].map((times) => ({ tried: times, arose: times }));
@@ -86,19 +87,23 @@ describe('what a run did not test', () => {
     const submission = { folder: '.', manifest: { name: 'a', model: 'raft', run: ['node'] } };
     const config = { ...defaultConfig, faults: [], submission };
     const findings = { guarantee: { instead: { 'mutual-exclusion': [] } } };
-    const untested = untestedIn({ config }, {}, findings);
+    const untested = untestedIn(described({ config }), {}, findings);
     assert.deepEqual(
       untested.map(({ what, how }) => [what, how]),
       [['power loss', '"survivesPowerLoss": true in submission.json']],
     );
     const results = withCoded({ warnings: [message('syncs-untested'), 'other'] });
     assert.deepEqual(withoutUntestedWarnings({ ...results, untested }).warnings, ['other']);
-    assert.deepEqual(untestedIn({ config: { ...config, test: 'leader-lost' } }, {}, findings), []);
+    assert.deepEqual(untestedIn(described({ config: { ...config, test: 'leader-lost' } }), {}, findings), []);
   });
 
   it('has failover only if the system claims one', () => {
     const codesFor = (untested: UntestedReason) =>
-      untestedIn({ config: defaultConfig }, {}, { guarantee: {}, failover: { leaderChanges: 0, untested } });
+      untestedIn(
+        described({ config: defaultConfig }),
+        {},
+        { guarantee: {}, failover: { leaderChanges: 0, untested } },
+      );
     assert.deepEqual(codesFor('fixed-leader'), []);
     assert.match(codesFor('own-timing')[0].how, /^leave out --faults, --schedule and --time-limit$/);
   });

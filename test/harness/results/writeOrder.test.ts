@@ -9,6 +9,7 @@ import { campaignOf } from '../../../harness/campaign/campaign.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import { checkRun } from '../../../harness/results/checkRun.ts';
 import { parseDrawing } from '../checkers/notation.ts';
+import { described } from '../run/described.ts';
 
 const history = parseDrawing(
   [
@@ -30,15 +31,17 @@ function resultsOf(name: string, claim?: Claim, own?: OwnTest): Results {
   );
   const ofTest = own && claim && { nodes: own.nodes, system: { given: 'test', version: null, claim } };
   const leader = own && { isNamed: own.isNamed, isKnown: own.isNamed, changes: 0 };
-  return checkRun({
-    observed: leader && { ordered: {}, applied: {}, linkMessages: 1, leader },
-    history,
-    workload,
-    config: { ...config, ...ofTest, guarantee: 'no-lost-writes' },
-    claim: claim ?? model.claim(config.options),
-    budget: unlimited,
-    faults: {},
-  });
+  return checkRun(
+    described({
+      observed: leader && { ordered: {}, applied: {}, linkMessages: 1, leader },
+      history,
+      workload,
+      config: { ...config, ...ofTest, guarantee: 'no-lost-writes' },
+      claim: claim ?? model.claim(config.options),
+      budget: unlimited,
+      faults: {},
+    }),
+  );
 }
 
 const assumption = /assumes a leaderless system/;

@@ -18,6 +18,7 @@ import { quietPersonality } from '../../../harness/simulator/personality.ts';
 import { simulate } from '../../../harness/simulator/simulation.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { defaultConfig } from './defaultConfig.ts';
+import { described } from './described.ts';
 
 export interface Exchange {
   readonly node: NodeId;
@@ -57,7 +58,9 @@ export function alteredRun(
     options: model.sized?.(options, 3) ?? options,
   };
   const profile = clientProfileOf(model, config.options);
-  const runner = new Runner({ config, workload, model, profile, ...more });
+  const runner = new Runner(
+    described({ config, workload, model, profile, membership: model.membership, ...more }),
+  );
   const commands: Command[] = [];
   const { history, timeNs } = simulate({
     run: altering(runner, alter, commands),
@@ -66,15 +69,17 @@ export function alteredRun(
     nodes: rosterOf(model, config.options, config.nodes).nodes,
   });
   const claim = model.claim(config.options);
-  const results = checkRun({
-    history,
-    config,
-    claim,
-    workload,
-    model,
-    faults: {},
-    budget: nodeBudget(2_000_000),
-  });
+  const results = checkRun(
+    described({
+      history,
+      config,
+      claim,
+      workload,
+      model,
+      faults: {},
+      budget: nodeBudget(2_000_000),
+    }),
+  );
   return { history, results, runner, commands, endMs: timeNs / 1e6 };
 }
 

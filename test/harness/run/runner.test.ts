@@ -13,6 +13,7 @@ import type { Claim } from '../../../harness/contract/claim.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import { register } from '../../../workloads/register.ts';
 import { english } from '../../english.ts';
+import { described } from './described.ts';
 import { ToyRuntime, type ToyOptions } from './toyRuntime.ts';
 import type { Validity } from '../../../harness/contract/verdict.ts';
 
@@ -47,7 +48,7 @@ interface Driven {
 }
 
 function drive(config: RunConfig, toy: Partial<ToyOptions> = {}, deduplicates = true): Driven {
-  const runner = new Runner({ config, workload: register, model: { deduplicates } });
+  const runner = new Runner(described({ config, workload: register, model: { deduplicates } }));
   const world = new ToyRuntime({ nodes: config.nodes, seed: config.seed, ...toy });
   world.drive(runner, config.timeLimitSeconds * 1000 + 30_000);
   return { runner, world, history: world.history };
@@ -153,7 +154,7 @@ describe('a run', () => {
   it('gives the same commands for the same reports', () => {
     const config = configOf({ seed: 7, faults: everyFault });
     const { world } = drive(config, { lostResponses: 0.02 });
-    const again = new Runner({ config, workload: register, model: { deduplicates: true } });
+    const again = new Runner(described({ config, workload: register, model: { deduplicates: true } }));
     for (const { report, nowNs, commands } of world.log) assert.deepEqual(again.on(report, nowNs), commands);
   });
 });
@@ -173,7 +174,9 @@ describe('a run ends', () => {
     });
     function ending(toy: Partial<ToyOptions>): Driven {
       const config = configOf({ nodes: 3 });
-      const runner = new Runner({ config, workload: register, model: { deduplicates: true, claim } });
+      const runner = new Runner(
+        described({ config, workload: register, model: { deduplicates: true, claim } }),
+      );
       const world = new ToyRuntime({ nodes: 3, ...toy }).drive(runner, 100_000);
       return { runner, world, history: world.history };
     }
@@ -268,7 +271,9 @@ describe('a run ends', () => {
       add: () => ({ method: 'GET', path: '/get/nothing' }) as const,
     };
     const endOf = (reports: ToyOptions['reports'] = []): number => {
-      const runner = new Runner({ config, workload: register, model: { deduplicates: true, membership } });
+      const runner = new Runner(
+        described({ config, workload: register, model: { deduplicates: true }, membership }),
+      );
       return new ToyRuntime({ nodes: 5, reports }).drive(runner, 40_000).nowNs;
     };
     assert(endOf() > 20e9);
@@ -280,7 +285,9 @@ describe('a run ends', () => {
       ...register,
       generator: () => register.finalGenerator({ nodes: 5, concurrency: 6 }, [{ key: 'k1', crashes: 0 }]),
     };
-    const runner = new Runner({ config: configOf(), workload: short, model: { deduplicates: true } });
+    const runner = new Runner(
+      described({ config: configOf(), workload: short, model: { deduplicates: true } }),
+    );
     const world = new ToyRuntime({ nodes: 5 }).drive(runner, 20_000);
     assert(world.nowNs < 2e9);
   });
@@ -291,7 +298,7 @@ describe('a node that exits on its own', () => {
 
   it('is recorded, left down, and started when everything is healed', () => {
     const config = configOf();
-    const runner = new Runner({ config, workload: register, model: { deduplicates: true } });
+    const runner = new Runner(described({ config, workload: register, model: { deduplicates: true } }));
     const world = new ToyRuntime({ nodes: 5, reports: [{ atMs: 3000, report: exited }] });
     world.down.add(nodeId(2));
     world.drive(runner, 30_000);
@@ -310,7 +317,7 @@ describe('the view of a run', () => {
     // It outlasts the time limit, so that there is something to heal.
     const entry = { id: 0, fault: 'partition', atMs: 2000, durationMs: 60_000, params, seed: 's' };
     const config = configOf({ faults: ['partition'], schedule: [entry] });
-    const runner = new Runner({ config, workload: register, model: { deduplicates: true } });
+    const runner = new Runner(described({ config, workload: register, model: { deduplicates: true } }));
     const views: ReturnType<Runner['view']>[] = [];
     const watched = {
       on: (...args: Parameters<Runner['on']>) => {

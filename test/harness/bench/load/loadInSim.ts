@@ -2,6 +2,7 @@
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import type { LoadPlan, Probe, TimedOperation } from '../../../../harness/bench/load/loadPlan.ts';
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
+import { describeSystem } from '../../../../harness/contract/systemDescription.ts';
 import { quietPersonality } from '../../../../harness/simulator/personality.ts';
 import { simulate, type Simulated } from '../../../../harness/simulator/simulation.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
@@ -41,9 +42,7 @@ export function loadInSim(
   const probes: Probe[] = [];
   const marks = new Map<string, number>();
   const run = new LoadRun({
-    model,
-    options,
-    nodes: 3,
+    description: describeSystem(model, { options, nodes: 3 }),
     profile: apiProfileOf(model, options),
     plan: { ...defaultLoad, ...plan },
     seed,

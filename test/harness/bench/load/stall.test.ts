@@ -3,6 +3,7 @@ import type { LoadPlan } from '../../../../harness/bench/load/loadPlan.ts';
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import { RunTimes } from '../../../../harness/bench/load/operationTimes.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
+import { describeSystem } from '../../../../harness/contract/systemDescription.ts';
 import { ToyRuntime } from '../../run/toyRuntime.ts';
 import { defaultLoad } from './loadInSim.ts';
 
@@ -13,9 +14,7 @@ describe('a server that stalls for 400 ms every 3 s', () => {
   function p99At(pace: LoadPlan['pace']): number {
     const times = new RunTimes();
     const run = new LoadRun({
-      model: { leaderless: true, claim: () => ({ guarantees: [], because: 'it is a toy' }) },
-      options: {},
-      nodes: 1,
+      description: describeSystem({ leaderless: true }, { options: {}, nodes: 1 }),
       profile: keyValueProfile,
       plan: { ...defaultLoad, pace, lastsMs },
       seed: 1,

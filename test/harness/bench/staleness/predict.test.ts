@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import { predictSystem } from '../../../../harness/bench/staleness/predictSystem.ts';
+import { describeSystem } from '../../../../harness/contract/systemDescription.ts';
 import { referenceTarget } from '../../../../harness/targets/reference/target.ts';
 import { submissionTarget } from '../../../../harness/targets/submission/target.ts';
 import type { SystemUnderTest } from '../../../../harness/targets/systemUnderTest.ts';
@@ -95,7 +96,9 @@ describe('quorum predictions', () => {
     };
     const probed = new Map([0, 10].map((afterMs) => [afterMs, { reads: 0, fresh: 0 }]));
     const run = new LoadRun({
-      ...{ model: quorum, options, nodes, profile: apiProfileOf(quorum, options), seed: 1 },
+      description: describeSystem(quorum, { options, nodes }),
+      profile: apiProfileOf(quorum, options),
+      seed: 1,
       plan: {
         ...{ keys: 1, keyChoice: 'uniform', readShare: 1, pace: { kind: 'closed', clients: 0 } },
         ...{ warmUp: { atLeastMs: 0, atMostMs: 0 }, lastsMs: 3000, timeoutMs: 1000 },

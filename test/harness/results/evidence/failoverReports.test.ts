@@ -9,6 +9,7 @@ import {
   failoverSightings,
 } from '../../../../harness/results/evidence/failover.ts';
 import type { RunFacts } from '../../../../harness/results/evidence/scene.ts';
+import { described } from '../../run/described.ts';
 import { event, fault, type Step } from './runs.ts';
 import { assertSame, config, observing, sceneOf } from './scenes.ts';
 
@@ -54,10 +55,10 @@ describe('the report on failovers', () => {
   });
 
   it('is absent if no leader was watched', () =>
-    assert.equal(failoverReport({ config: run.config }, []), undefined));
+    assert.equal(failoverReport(described({ config: run.config }), []), undefined));
 
   it("takes an interruption for the user's own timing", () =>
-    assert.deepEqual(failoverReport({ ...run, interrupted: true }, []), untested('own-timing')));
+    assert.deepEqual(failoverReport(described({ ...run, interrupted: true }), []), untested('own-timing')));
 
   it('starts as that of the first seed', () => {
     for (const first of [untested('no-fault'), { leaderChanges: 2 }, { leaderChanges: 0 }])

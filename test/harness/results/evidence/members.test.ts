@@ -1,5 +1,6 @@
 import { message } from '../../../../harness/contract/messages/index.ts';
 import { memberSightings } from '../../../../harness/results/evidence/members.ts';
+import { described } from '../../run/described.ts';
 import { event, fault } from './runs.ts';
 import { config, sceneOf, table } from './scenes.ts';
 
@@ -23,7 +24,7 @@ describe('a change of members through hooks', () => {
   const noneLeft = missed({ code: 'no-fault', text: message('no-member-left'), faults: ['membership'] });
   const notRestored = missed({ code: 'no-restart', text: message('members-not-restored') });
   table(
-    (steps) => memberSightings(sceneOf(steps, { run: { config: { ...config, system } } })),
+    (steps) => memberSightings(sceneOf(steps, { run: described({ config: { ...config, system } }) })),
     [
       ['is seen once a node has left', [{ seen: 1, due: 1 }], started, left],
       ['is not seen in a start or a join', noneLeft, started, joined],

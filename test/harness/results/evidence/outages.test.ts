@@ -3,6 +3,7 @@ import { message } from '../../../../harness/contract/messages/index.ts';
 import { restartGap } from '../../../../harness/results/evidence/restarts.ts';
 import { hangGap, silenceGap, silenceWarnings } from '../../../../harness/results/evidence/silentNodes.ts';
 import { writeGap } from '../../../../harness/results/evidence/writes.ts';
+import { described } from '../../run/described.ts';
 import { event, fault, read, times, write, type Step } from './runs.ts';
 import { columns, config, recorded, sceneOf, table, unfinished, without } from './scenes.ts';
 
@@ -104,7 +105,7 @@ describe('nodes that hang in a run without writes', () => {
     ],
   );
   table(
-    (steps) => hangGap(sceneOf(steps, { run: { config: { ...config, test: 'failover' } } })),
+    (steps) => hangGap(sceneOf(steps, { run: described({ config: { ...config, test: 'failover' } }) })),
     [["are left to a directed test's own steps", undefined, ...hung]],
   );
 });

@@ -8,6 +8,7 @@ import { message, type Phrase } from '../../../../harness/contract/messages/inde
 import { unknownVerdict, type Verdict } from '../../../../harness/contract/verdict.ts';
 import { requiringEvidence, type RunFacts } from '../../../../harness/results/evidence/index.ts';
 import { register } from '../../../../harness/specs/register.ts';
+import { described } from '../../run/described.ts';
 import { event, fault, heal, read, times, write, type Step } from './runs.ts';
 import { assertSame, columns, config, failing, observing, plan } from './scenes.ts';
 
@@ -31,7 +32,7 @@ function planned(steps: readonly Step[], run: Partial<RunFacts>, checker = check
     always: [checker],
     checkerOf: (level: Guarantee) => (level === 'regular' ? null : checker),
   };
-  const given = requiringEvidence(asked, history, register, { config, ...run });
+  const given = requiringEvidence(asked, history, register, described({ config, ...run }));
   return {
     gaps: given.gaps.map(({ code }) => code),
     witnesses: Object.keys(given.ledger),

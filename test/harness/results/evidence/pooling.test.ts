@@ -10,6 +10,7 @@ import {
 } from '../../../../harness/results/evidence/campaign.ts';
 import { sumOf } from '../../../../harness/results/evidence/ledger.ts';
 import { modelNamed } from '../../../../nodes/index.ts';
+import { described } from '../../run/described.ts';
 import { fault, historyOf } from './runs.ts';
 import { config } from './scenes.ts';
 
@@ -24,7 +25,11 @@ describe('the ledger of a seed', () => {
 
   it('takes a default fault out of the plan if the nodes do not use their links', () => {
     const faults = ['partition', 'kill'];
-    const plan = { model: modelNamed('raft')!, config: { ...config, faults }, defaultFaults: faults };
+    const plan = described({
+      model: modelNamed('raft')!,
+      config: { ...config, faults },
+      defaultFaults: faults,
+    });
     const history = historyOf(faults.map((name) => fault(name)));
     const expected = { requested: faults, planned: ['kill'], due: ['kill'], injected: ['kill'] };
     assert.deepEqual(seedFaults(plan, history, { 'links-used': [{ seen: 0, due: 0 }] }), expected);

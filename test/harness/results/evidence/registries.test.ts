@@ -37,6 +37,7 @@ import { modelNamed } from '../../../../nodes/index.ts';
 import { workloads } from '../../../../workloads/index.ts';
 import { itLong } from '../../../depth.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
+import { described } from '../../run/described.ts';
 import { seedPlan } from '../recordedRuns.ts';
 import { heal, historyOf, read, times, write, type Step } from './runs.ts';
 
@@ -188,7 +189,7 @@ function verdictWith(checker: Checker, steps: readonly Step[]): Validity {
     observed: { ordered: {}, applied: {}, linkMessages: 1 },
   };
   const effort = { budget: nodeBudget(1000), strongest: 'never' } as const;
-  return runChecks(history, requiringEvidence(plan, history, spec, run), effort).valid;
+  return runChecks(history, requiringEvidence(plan, history, spec, run && described(run)), effort).valid;
 }
 
 describe('the evidence of every checker', () => {

@@ -9,6 +9,9 @@ import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts
 import { checkRun, type CheckRunInput } from '../../../../harness/results/checkRun.ts';
 import { register } from '../../../../workloads/register.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
+import { described, type Undescribed } from '../../run/described.ts';
+
+export type RunChanges = Partial<CheckRunInput & Pick<Undescribed, 'claim'>>;
 
 /** An operation, or a nemesis event. */
 export type Step = readonly Omit<Op, 'index' | 'timeNs'>[];
@@ -55,22 +58,24 @@ export function historyOf(steps: readonly Step[]): readonly Op[] {
   return steps.flat().map((op, index) => ({ ...op, index, timeNs: index * 1e8 }));
 }
 
-export function resultsOf(steps: readonly Step[], more: Partial<CheckRunInput> = {}): Results {
-  const results = checkRun({
-    history: historyOf(steps),
-    config: { ...defaultConfig, faults: [] },
-    claim: { guarantees: ['linearizable'], because: '' },
-    workload: register,
-    budget: nodeBudget(100_000),
-    faults: {},
-    ...more,
-  });
+export function resultsOf(steps: readonly Step[], more: RunChanges = {}): Results {
+  const results = checkRun(
+    described({
+      history: historyOf(steps),
+      config: { ...defaultConfig, faults: [] },
+      claim: { guarantees: ['linearizable'], because: '' },
+      workload: register,
+      budget: nodeBudget(100_000),
+      faults: {},
+      ...more,
+    }),
+  );
   assert.deepEqual(schemaProblems('results', results), []);
   return results;
 }
 
 /** The texts of a run's gaps. The run must pass if there are none, and be unknown otherwise. */
-export function gapsIn(steps: readonly Step[], more?: Partial<CheckRunInput>): readonly string[] {
+export function gapsIn(steps: readonly Step[], more?: RunChanges): readonly string[] {
   const { valid, reasons, gaps = [] } = resultsOf(steps, more);
   assert.equal(valid, gaps.length === 0 ? true : 'unknown', reasons.join());
   assert.equal(reasons[0], gaps[0]?.text);

@@ -8,6 +8,7 @@ import { register } from '../../../../harness/specs/register.ts';
 import { checkPlanOf } from '../../../../harness/verdict/checkPlan.ts';
 import { english } from '../../../english.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
+import { described } from '../../run/described.ts';
 import { historyOf, type Step } from './runs.ts';
 
 export const config = { ...defaultConfig, faults: [] };
@@ -22,7 +23,7 @@ export const unfinished = (step: Step, process = 7): Step => [{ ...step[0]!, pro
 
 /** A run that observed only this. */
 export function observing(more: Partial<Observed> = {}): RunFacts {
-  return { config, observed: { ordered: {}, applied: {}, linkMessages: 0, ...more } };
+  return described({ config, observed: { ordered: {}, applied: {}, linkMessages: 0, ...more } });
 }
 
 /** By default, a random run on a linearizable register. */
@@ -32,7 +33,7 @@ export function sceneOf(steps: readonly Step[], more: Partial<RunScene> = {}): R
     plan,
     history,
     spec: register,
-    run: { config },
+    run: described({ config }),
     events,
     rejected: [],
     sightingsOf: () => [],

@@ -7,6 +7,7 @@ import { linkSightings, linkWarnings } from '../../../../harness/results/evidenc
 import type { RunFacts, RunScene } from '../../../../harness/results/evidence/scene.ts';
 import { echo } from '../../../../harness/specs/echo.ts';
 import { uniqueIds } from '../../../../harness/specs/uniqueIds.ts';
+import { described } from '../../run/described.ts';
 import { call, fault, read, write, type Step } from './runs.ts';
 import { assertSame, config, failing, observing, plan, sceneOf, table } from './scenes.ts';
 
@@ -107,7 +108,7 @@ describe('the warnings about links', () => {
     it(title, () => {
       const ledger: Ledger = { 'links-used': [{ seen, due: 1 }] };
       assertSame(
-        linkWarnings({ ...more, config: { ...config, faults } }, sceneOf(cuts).events, ledger),
+        linkWarnings(described({ ...more, config: { ...config, faults } }), sceneOf(cuts).events, ledger),
         expected,
       );
     });

@@ -5,6 +5,7 @@ import type { RunFacts, Scene } from '../../../../harness/results/evidence/scene
 import { showsUpdate, updateSightings } from '../../../../harness/results/evidence/updates.ts';
 import { lock } from '../../../../harness/specs/lock.ts';
 import { register } from '../../../../harness/specs/register.ts';
+import { described } from '../../run/described.ts';
 import { call, read, times, write, type Step } from './runs.ts';
 import { assertSame, columns, config, failing, observing, plan, sceneOf, table } from './scenes.ts';
 
@@ -37,7 +38,7 @@ describe('a first update', () => {
   ]);
 
   it('is missed after a single write in a directed test, but only after three in a test function', () => {
-    const directed = { config: { ...config, test: 'failover' }, workload: {} };
+    const directed = described({ config: { ...config, test: 'failover' }, workload: {} });
     const ofFunction = { ...directed, workload: { isTestFunction: true } } as const;
     const once = [write(1), nothing];
     assertSame(sightings({ run: directed })(once), [unseen('first', message('no-written-value'))]);
@@ -81,7 +82,7 @@ describe('a further update', () => {
   );
 
   it('is not due in a directed test', () => {
-    const run = { config: { ...config, test: 'failover' } };
+    const run = described({ config: { ...config, test: 'failover' } });
     assertSame(sightings({ run })([read(1), many, read(1)]), [seen('first')]);
   });
 });
@@ -119,7 +120,7 @@ describe("a change in a user's views", () => {
     ['quotes no more', unchanged(`"${long}b…`), read(`${long}b`)],
   ]);
   table(views(observing({ viewChanged: true })), [['may be seen only by the probe', changed, nothing]]);
-  table(views({ config }), [
+  table(views(described({ config })), [
     ["is assumed of an earlier release's view with data", changed, read(1)],
     ['is not assumed of its empty view', unchanged('null'), nothing],
   ]);

@@ -20,6 +20,7 @@ import { Scheduler } from '../../../../harness/simulator/scheduler.ts';
 import { systemOf } from '../../../../harness/targets/database/asSystem.ts';
 import { applied, type Applied } from '../../../workloads/atomicStore.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
+import { described } from '../../run/described.ts';
 
 type Data = Map<string, Json>;
 
@@ -102,7 +103,7 @@ function planOf(workload: Workload, claim: Claim): JudgedPlan & { readonly workl
     workloads: [workload.name],
     claim: () => claim,
   });
-  return { config, workload, model };
+  return described({ config, workload, model });
 }
 
 /** A run without faults on three nodes. */

@@ -9,13 +9,14 @@ import { undemandedProgress } from '../../../../harness/run/progress/undemanded.
 import { referenceTarget } from '../../../../harness/targets/reference/target.ts';
 import { models } from '../../../../nodes/index.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
+import { described } from '../described.ts';
 
 function planOf(settings: PlanSettings): Plan {
   return planRun(referenceTarget({ model: 'raft', set: [], seed: 1, ...settings }));
 }
 
 function undeclared<P extends Plan>(plan: P): P {
-  return { ...plan, model: { ...plan.model, redundancy: undefined } };
+  return described({ ...plan, model: { ...plan.model, redundancy: undefined } });
 }
 
 const warningsOf = (plan: Plan): string => undemandedProgress(plan).map(inEnglish).join('\n');
@@ -27,12 +28,15 @@ describe('a run in which progress is not demanded', () => {
     ['the workload has no probe', planOf({ workload: 'lock' }), /the workload has no write that/],
     [
       'clients cannot follow the leader',
-      { ...raft, profile: { ...raft.profile, writesAtFirst: true } },
+      described({ ...raft, profile: { ...raft.profile, writesAtFirst: true } }),
       /clients write only to the first node/,
     ],
     [
       'a fault is not claimed',
-      { ...raft, model: { ...raft.model, survives: () => ['partitions', 'pauses', 'poor-links'] } },
+      described({
+        ...raft,
+        model: { ...raft.model, survives: () => ['partitions', 'pauses', 'poor-links'] },
+      }),
       /does not claim to survive kill/,
     ],
   ];

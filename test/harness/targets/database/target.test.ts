@@ -17,8 +17,12 @@ describe('the plan of a database run', () => {
 
   it('uses the claim for the chosen workload', async () => {
     writeFileSync(join(folder(), 'index.js'), described);
-    const { model, config } = await planTest({ system: folder(), network: 'loopback', workload: 'lock' });
-    assert.deepEqual(model.claim(config.options).guarantees, []);
+    const { description, config } = await planTest({
+      system: folder(),
+      network: 'loopback',
+      workload: 'lock',
+    });
+    assert.deepEqual(description.claim.guarantees, []);
     assert.deepEqual(config.system?.claim.guarantees, []);
   });
 

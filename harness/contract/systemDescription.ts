@@ -1,0 +1,100 @@
+/**
+ * What is known about the system under test, as one plain value. The planner resolves it from the system's definition and the
+ * run's settings. Runs, checks and reports read it, so they do not depend on how the system was defined, or on its name.
+ */
+import type { ApiProfile } from './apiProfile.ts';
+import type { Claim } from './claim.ts';
+import { testsReferenceModel, type MaelstromProgram, type SystemConfig } from './config.ts';
+import { stated, type Fact } from './fact.ts';
+import { paceOf, type Pace } from './pace.ts';
+import { leadershipOf, serviceDemandOf, type Leadership, type ServiceDemand } from './replication.ts';
+import { rosterOf, type Roster } from './roster.ts';
+import type { FaultKind, System } from './system.ts';
+
+/** What the data of a user's program outlasts. */
+export type Durability = 'nothing' | 'crashes' | 'power-loss';
+
+export interface SystemDescription {
+  /** Its guarantees, all of which are stated. */
+  readonly claim: Claim;
+  /** The kinds of fault that it must survive. */
+  readonly survives: Fact<readonly FaultKind[]>;
+  /** The faults that a user's test defines. It must survive them too. */
+  readonly customFaults: readonly string[];
+  /** Stated only for programs. Other systems say all of it in `survives`. */
+  readonly durability: Fact<Durability>;
+  readonly leadership: Fact<Leadership>;
+  /** The protocol that a test or a database names. */
+  readonly protocol: System['protocol'];
+  /** Which groups of nodes must serve. */
+  readonly service: ServiceDemand;
+  /** Whether every member gets every committed write once the faults are over. */
+  readonly catchesUp: boolean;
+  /** Whether a write may be sent again with the same Request-Id. */
+  readonly deduplicates: boolean;
+  /** How long its nodes wait for a silent leader. A program does not have the timeouts of its model. */
+  readonly failoverTimeoutMs: Fact<number>;
+  readonly pace: Fact<Pace>;
+  /** The cluster size that it was written for, which need not be that of this run. */
+  readonly size: Fact<number>;
+  /** The processes of this run. */
+  readonly roster: Roster;
+}
+
+/** The parts of a system's definition that describe it. A run folder holds only a few of those of a test or a database. */
+export type Definition = Partial<System>;
+
+const nothingClaimed: Claim = { guarantees: [], because: 'it claims nothing' };
+
+export function describeSystem(
+  definition: Definition,
+  config: SystemConfig,
+  profile: Pick<ApiProfile, 'writesAtFirst'> = {},
+): SystemDescription {
+  const { options, nodes, submission, maelstrom } = config;
+  const { protocol, deduplicates = false, customFaults = [] } = definition;
+  const claim = definition.claim?.(options) ?? nothingClaimed;
+  const roster = rosterOf(definition, options, nodes);
+  const timeoutMs = testsReferenceModel(config) ? definition.failoverTimeoutMs?.(options) : undefined;
+  return {
+    claim,
+    survives: stated(definition.survives?.(options) ?? (maelstrom && maelstromSurvives(maelstrom))),
+    customFaults,
+    durability: stated(durabilityIn(config)),
+    leadership: leadershipOf(definition, options),
+    protocol,
+    service: serviceDemandOf(definition, config, roster, profile.writesAtFirst === true),
+    catchesUp: protocol === 'raft' || claim.catchesUp === true,
+    deduplicates: typeof deduplicates === 'function' ? deduplicates(options) : deduplicates,
+    failoverTimeoutMs: stated(timeoutMs ?? undefined),
+    pace: stated(paceOf(config)),
+    size: stated(submission === undefined ? definition.nodesDefault : submission.manifest.nodes),
+    roster,
+  };
+}
+
+function durabilityIn({ submission, maelstrom }: SystemConfig): Durability | undefined {
+  const program = submission?.manifest ?? maelstrom;
+  if (program === undefined) return undefined;
+  const isDurable = submission ? submission.manifest.durable !== false : maelstrom?.isDurable === true;
+  if (!isDurable) return 'nothing';
+  return program.survivesPowerLoss === true ? 'power-loss' : 'crashes';
+}
+
+export type MaelstromDurability = Pick<MaelstromProgram, 'isDurable' | 'survivesPowerLoss'>;
+
+/** What a Maelstrom program claims to survive. */
+export function maelstromSurvives({
+  isDurable,
+  survivesPowerLoss,
+}: MaelstromDurability): readonly FaultKind[] {
+  const kinds: FaultKind[] = ['partitions', 'poor-links', 'pauses'];
+  if (isDurable) kinds.push('crashes');
+  if (survivesPowerLoss) kinds.push('disks');
+  return kinds;
+}
+
+/** Whether it is stated that there is never a leader. */
+export function isLeaderless({ leadership }: SystemDescription): boolean {
+  return leadership.value === 'none';
+}
