@@ -27,6 +27,8 @@ const nodeGlobals = Object.getOwnPropertyNames(globalThis).filter((name) => {
   return name !== 'gc' && ('get' in descriptor || typeof descriptor.value === 'function');
 });
 
+const parentPid = 1;
+
 /** Members of `process` that depend on how it was started. A worker is a child process with flags, and a guest is not. */
 const unsetMembers = [
   ...['send', 'disconnect', 'connected', 'channel', 'exitCode', 'mainModule', 'domain', 'sourceMapsEnabled'],
@@ -107,7 +109,13 @@ export class Environment implements ModuleParts {
     const memory = { rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 };
     Object.assign(guestProcess, unset, {
       ...{ stdin, stdout, stderr, platform, arch, version, versions, release, execPath, exit },
-      ...{ title: 'node', argv0: 'node', ppid: 1, config: process.config, features: process.features },
+      ...{
+        title: 'node',
+        argv0: 'node',
+        ppid: parentPid,
+        config: process.config,
+        features: process.features,
+      },
       argv: [execPath, machine.script, ...machine.args],
       // Packages such as axios recognise Node by this.
       [Symbol.toStringTag]: 'process',
@@ -117,6 +125,7 @@ export class Environment implements ModuleParts {
       ...Object.fromEntries(['getuid', 'getgid', 'geteuid', 'getegid'].map((name) => [name, () => userId])),
       env: { ...machine.env },
       pid: machine.pid,
+      kill: (pid: unknown, signal: unknown) => probeProcess(machine, Number(pid), signal),
       cwd: () => resolve(machine.workingDirectory, machine.subfolder ?? '.'),
       hrtime: clocks.hrtime,
       uptime: () => clocks.uptimeMs() / 1000,
@@ -127,6 +136,13 @@ export class Environment implements ModuleParts {
     });
     return guardAs(machine, 'process', guestProcess, process);
   }
+}
+
+/** `process.kill`, as far as a pid file needs it: signal 0 asks whether a process is alive. Only the node and its parent are. */
+function probeProcess(machine: Machine, pid: number, signal: unknown): true {
+  if (signal !== 0 || !(pid > 0)) return machine.unsupported('process.kill');
+  if (pid === machine.pid || pid === parentPid) return true;
+  throw Object.assign(new Error('kill ESRCH'), { errno: -3, code: 'ESRCH', syscall: 'kill' });
 }
 
 /** Packages read it to tell Node from a browser. */

@@ -47,7 +47,7 @@ const blockingSysctls = [
  */
 const sandboxProbe =
   'prlimit --core=0 bwrap --unshare-user --unshare-pid --unshare-ipc --unshare-uts --uid 1000 --gid 1000 --die-with-parent ' +
-  '--ro-bind / / --proc /proc --dev /dev --size 1048576 --tmpfs /dev/shm --remount-ro /dev --chdir / -- true';
+  '--ro-bind / / --proc /proc --dev /dev --size 1048576 --tmpfs /dev/shm --remount-ro /dev --chdir / --as-pid-1 -- true';
 
 let namespaces: Phrase | null | undefined;
 let sandboxes: Phrase | null | undefined;

@@ -44,6 +44,8 @@ export interface SandboxedProgram {
   /** The folder that holds its temporary folders from one start to the next. Without it, they are in memory. */
   readonly temporary?: string;
   readonly disk?: MountedDisk;
+  /** How often it was started before. It then gets another process id. */
+  readonly earlierStarts?: number;
   /** It gets no network, instead of the caller's. */
   readonly isOffline?: boolean;
 }

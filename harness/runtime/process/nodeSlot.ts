@@ -94,6 +94,7 @@ export class NodeSlot implements TestedNode {
   private isUp = false;
   private isPaused = false;
   private isClosed = false;
+  private launches = 0;
   /** The process id of the last incarnation. */
   private group = 0;
   /** Keyed by process id, because an exit event may arrive after the next incarnation has started. */
@@ -440,7 +441,8 @@ export class NodeSlot implements TestedNode {
     const clockEnv = this.clock.environment(program);
     const folders = { workingDirectory, writable, readable: reads, temporary, disk };
     const innerEnv = { ...this.clock.seenIn(coveredFolder), ...env };
-    const sandboxPrefix = sandbox?.enter({ command, env: innerEnv, ...folders }) ?? [];
+    const earlierStarts = this.launches++;
+    const sandboxPrefix = sandbox?.enter({ command, env: innerEnv, earlierStarts, ...folders }) ?? [];
     return {
       node,
       port,

@@ -47,6 +47,18 @@ const userId = '1000';
 const firstOomVictim = ['sh', '-c', 'echo 1000 >/proc/self/oom_score_adj; exec "$@"', 'sh'];
 const unshareFlags = ['user', 'pid', 'ipc', 'uts'].map((kind) => `--unshare-${kind}`);
 
+/** A restart skips this many more process ids than the one before. An id costs 0.2 ms, so the offsets repeat. */
+const skippedIds = { step: 40, cycle: 8 };
+/**
+ * Process 1 of a restarted program. Each sandbox numbers its processes anew, so a pid file of an earlier start would name the
+ * program itself. This uses up some ids first, since choosing one needs privileges. The shell's own messages are dropped.
+ */
+const skippingInit = `exec 3>&2 2>/dev/null
+(left=$1; while [ $((left -= 1)) -gt 0 ]; do (:); done)
+shift
+(exec "$@" 2>&3 3>&-)
+exit $?`;
+
 export class Bubblewrap implements Sandbox {
   readonly limits: Limits;
   private readonly machine: Machine;
@@ -122,8 +134,16 @@ export function bubblewrapPrefix(
     ...(disk === undefined ? [] : diskMounts(disk)),
     ...writable.flatMap((folder) => ['--bind', folder, folder]),
     ...Object.entries(env).flatMap(([name, value]) => ['--setenv', name, value]),
-    ...['--remount-ro', '/dev', '--remount-ro', '/', '--chdir', workingDirectory, '--'],
+    ...['--remount-ro', '/dev', '--remount-ro', '/', '--chdir', workingDirectory],
+    ...initAfter(program.earlierStarts ?? 0),
   ];
+}
+
+/** Ends bubblewrap's arguments. A first start has bubblewrap's own process 1. */
+function initAfter(earlierStarts: number): readonly string[] {
+  if (earlierStarts === 0) return ['--'];
+  const skipped = skippedIds.step * (1 + ((earlierStarts - 1) % skippedIds.cycle));
+  return ['--as-pid-1', '--', '/bin/sh', '-c', skippingInit, 'init', String(skipped)];
 }
 
 /** Private folders to mask. In container images a project is often under /usr, all of which is otherwise exposed. */

@@ -91,7 +91,8 @@ describe('a JavaScript guest', () => {
   };
 
   const networked = ['web.mjs', 'sockets.mjs', 'connections.mjs', 'http2.mjs'];
-  for (const script of ['eventLoop.cjs', 'files.mjs', 'modules.mjs', 'realms.mjs', ...networked])
+  const local = ['eventLoop.cjs', 'files.mjs', 'modules.mjs', 'pidFile.cjs', 'realms.mjs'];
+  for (const script of [...local, ...networked])
     it(`prints what Node prints: ${script}`, async () => {
       const expected = await printedByNode(script);
       assert.match(expected, /\ndone\n$/);

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import _thread
 import contextlib
+import errno
 import os
 import signal
 import sys
@@ -71,10 +72,14 @@ def _raise(number: int) -> None:
 
 
 def _kill(pid: int, number: int) -> None:
+    # The test of a pid file. Only the node and its parent are alive.
+    if number == 0 and pid > 0:
+        if pid not in (_pid, os.getppid()):
+            raise ProcessLookupError(errno.ESRCH, os.strerror(errno.ESRCH))
+        return
     if pid != _pid or number in (signal.SIGSTOP, signal.SIGTSTP):
         refuse("os.kill")
-    if number != 0:
-        _raise(number)
+    _raise(number)
 
 
 def _pause() -> None:

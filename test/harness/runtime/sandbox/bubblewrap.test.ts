@@ -21,7 +21,7 @@ describe('a program in a sandbox', () => {
   }
 
   /** The output of a sandboxed shell in run/n1/copy, with a fake home folder. */
-  function outputOf(script: string): string {
+  function outputOf(script: string, earlierStarts = 0): string {
     const [home, copy, data] = ['home', 'run/n1/copy', 'run/n1/data'].map((name) => join(folder(), name));
     assert.ok(home !== undefined && copy !== undefined && data !== undefined);
     for (const made of [home, copy, data]) mkdirSync(made, { recursive: true });
@@ -29,8 +29,9 @@ describe('a program in a sandbox', () => {
     const sandbox = new Bubblewrap(join(folder(), 'run'), { env, home, hidden: [home] }, nodeLimits);
     const command = ['sh', '-c', script];
     const writable = [copy, data];
+    const readable = [join(folder(), 'run/n1')];
     const [program = '', ...args] = [
-      ...sandbox.enter({ command, workingDirectory: copy, writable, readable: [join(folder(), 'run/n1')] }),
+      ...sandbox.enter({ command, workingDirectory: copy, writable, readable, earlierStarts }),
       ...command,
     ];
     return execFileSync(program, args, { encoding: 'utf8', env, stdio: ['ignore', 'pipe', 'pipe'] });
@@ -42,6 +43,18 @@ describe('a program in a sandbox', () => {
     assert.equal(outputOf(script), `${join(folder(), 'run/n1/copy')}\nprinted read-only\n`);
     assert.equal(readFileSync(join(folder(), 'run/n1/data/kept'), 'utf8'), 'kept\n');
     assert.equal(readFileSync(log, 'utf8'), 'printed');
+  });
+
+  it('finds the process of an old pid file dead after each restart', () => {
+    const script = 'if [ -f pid ] && kill -0 "$(cat pid)"; then echo already running; fi; echo $$ >pid';
+    for (let start = 0; start < 11; start++) assert.equal(outputOf(script, start), '', `start ${start}`);
+  });
+
+  it('ends after a restart as it does at first, with the same output', () => {
+    for (const start of [0, 1]) {
+      assert.throws(() => outputOf('echo failed >&2; exit 3', start), { status: 3, stderr: 'failed\n' });
+      assert.throws(() => outputOf('kill -KILL $$', start), { status: 137, stderr: '' });
+    }
   });
 
   it('cannot read other nodes, the results or the home folder of the caller', () => {

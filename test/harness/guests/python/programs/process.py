@@ -13,6 +13,9 @@ print(__name__, os.path.basename(sys.argv[0]), len(sys.argv), os.path.basename(_
 print(bool(platform.platform()))
 print(input("prompt: "), sys.stdin.readline(), list(sys.stdin))
 attempt("input", input)
+attempt("own process", lambda: os.kill(os.getpid(), 0))
+# Beyond the largest id that Linux gives.
+attempt("dead process", lambda: os.kill(5_000_000, 0))
 print(sys.stdin.isatty(), sys.stdout.fileno(), sys.stdin.buffer.read())
 sys.stdout.buffer.write("bytes é\n".encode())
 os.write(1, b"descriptor\n")
