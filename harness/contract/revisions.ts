@@ -97,6 +97,9 @@ const since = {
   'limited-loops': 3,
   /** A program's power loss is recorded as a number of files, and not of records. The hash of a run covers that word. */
   'counted-files': 3,
+
+  /** Virtual time passes sooner in a long Python `while` loop, which may count while it waits (guests/python/ordeal_guest/preemption.py). */
+  'hastened-loops': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

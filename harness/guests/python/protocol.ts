@@ -53,6 +53,8 @@ export interface LifeSettings {
   /** Whether a pre-emption may also come inside a statement. */
   readonly splitsStatements: boolean;
   readonly slowsRetries: boolean;
+  /** Whether virtual time passes sooner in a long `while` loop. */
+  readonly hastensLoops: boolean;
   readonly hasFreeOutput: boolean;
   readonly tracesLines: boolean;
   readonly isDebugged: boolean;

@@ -55,7 +55,12 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     retries.are_slowed = settings["slowsRetries"]
     if settings["hasFreeOutput"]:
         log_lines.make_free()
-    preemption.start(settings["preempts"], settings["splitsStatements"], settings["loopCpuSeconds"])
+    preemption.start(
+        settings["preempts"],
+        settings["splitsStatements"],
+        settings["loopCpuSeconds"],
+        settings["hastensLoops"],
+    )
     if settings["tracesLines"]:
         sites.start(settings["hasMessagesOnStdout"])
         failed_calls.start()

@@ -31,6 +31,10 @@ LAPS_PER_CHECK = 100
 IDLE_LAPS_MIN = 5_000
 # Any loop is charged some time after this many laps, in case it counts while it waits.
 LAPS_PER_NAP = 100_000
+# It also naps at each of these laps, so that a wait of 5 s ends well within the limit on CPU time.
+# A million laps then take 0.3 s, as on a slow machine. The range ends, so that an endless loop reaches
+# that limit before its run is over.
+HASTENED_LAPS = range(LAPS_PER_NAP, 3_500_000, 5_000)
 
 _LAP, _TICK, _IS_ON = "__ordeal_lap__", "__ordeal_tick__", "__ordeal_preempts__"
 _LOG_TICK = "__ordeal_log_tick__"
@@ -58,6 +62,7 @@ _places_mean = 0.0
 _places_left = 0
 _laps_left = LAPS_PER_CHECK
 _loop_cpu_seconds_max: float | None = None
+_hastens_loops = False
 # The CPU time of the loops that are in a nap.
 _napping_cpu_seconds = 0.0
 _is_observed = False
@@ -76,9 +81,12 @@ def _on_observed(is_observed: bool) -> None:
     _is_observed = is_observed
 
 
-def start(preempts: bool, may_split_statements: bool, loop_cpu_seconds_max: float | None) -> None:
+def start(
+    preempts: bool, may_split_statements: bool, loop_cpu_seconds_max: float | None, hastens_loops: bool
+) -> None:
     """At the start of a life. `kernel.dice` has been seeded."""
-    global _laps_left, _loop_cpu_seconds_max, _places_mean, splits_statements
+    global _hastens_loops, _laps_left, _loop_cpu_seconds_max, _places_mean, splits_statements
+    _hastens_loops = hastens_loops
     _loop_cpu_seconds_max = loop_cpu_seconds_max
     _laps_left = LAPS_PER_CHECK
     vars(builtins)[_IS_ON] = preempts
@@ -200,7 +208,7 @@ def _lap() -> None:
     if stretch.idle_laps >= IDLE_LAPS_MIN:
         stretch.computing_since = None
         kernel.nap()
-    elif stretch.laps % LAPS_PER_NAP == 0:
+    elif stretch.laps % LAPS_PER_NAP == 0 or (_hastens_loops and stretch.laps in HASTENED_LAPS):
         _nap_while_computing(stretch)
     stretch.turn = kernel.current.turn
 

@@ -32,6 +32,7 @@ class LifeSettings(TypedDict):
     preempts: bool
     splitsStatements: bool
     slowsRetries: bool
+    hastensLoops: bool
     hasFreeOutput: bool
     tracesLines: bool
     isDebugged: bool

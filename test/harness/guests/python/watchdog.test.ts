@@ -40,6 +40,21 @@ step(1_000_000)`);
     );
   });
 
+  it('lets a loop count while it waits for another thread or the clock, in few laps', async () => {
+    const [outcome] = await simulatedSource(`
+import threading, time
+for seconds, laps_max in (0.5, 1_200_000), (5, 3_500_000):
+    done, n = threading.Event(), 0
+    threading.Timer(seconds, done.set).start()
+    while not done.is_set(): n += 1
+    print(n < laps_max)
+    time.sleep(0.01)
+end, n = time.time() + 20, 0
+while time.time() < end: n += 1
+print(n < 300_000)`);
+    assert.equal(outcome?.stdout, 'True\nTrue\nTrue\n');
+  });
+
   it('allows loops that wait, however long they compute altogether', async () => {
     loopLimits.tracedCpuSeconds = 0.2;
     const [outcome] = await simulatedSource(`
