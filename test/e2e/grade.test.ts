@@ -21,6 +21,7 @@ interface Printed {
   readonly submissions: readonly {
     readonly name: string;
     readonly score: number;
+    readonly isInDoubt?: true;
     readonly items: readonly { readonly id: string; readonly status: string }[];
   }[];
 }
@@ -65,5 +66,14 @@ describe('grade', () => {
     const again = await grade();
     assert.deepEqual([again.code, again.stdout], [0, first.stdout], again.stderr);
     assert.equal(readFileSync(journal, 'utf8'), before, 'nothing was run again');
+
+    const decisions = join(folder(), 'decisions.csv');
+    flags.push('--decisions', decisions);
+    writeFileSync(decisions, `submission,item,points,reason\n${wrong},durable,9,too many\n`);
+    const doubted = JSON.parse((await grade()).stdout) as Printed;
+    assert.deepEqual(
+      doubted.submissions.map(({ isInDoubt }) => isInDoubt),
+      [undefined, true],
+    );
   });
 });

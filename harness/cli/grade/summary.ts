@@ -43,12 +43,13 @@ export function printGrades(book: Gradebook, flags: GradeOutput): void {
     if (kind === 'gradescope' && file !== undefined && only !== undefined)
       writeAtomically(file, `${JSON.stringify(gradescopeResults(only, language), null, 2)}\n`);
   const scores = submissions.map(
-    ({ name, student, score, max, needsPerson, decision, penalty, entered, items }) => ({
+    ({ name, student, score, max, needsPerson, isInDoubt, decision, penalty, entered, items }) => ({
       name,
       student,
       score,
       max,
       needsPerson,
+      isInDoubt,
       decision,
       penalty,
       entered,
