@@ -23,8 +23,17 @@ export interface ClientRequest {
   readonly body: JsonObject & { readonly msg_id: number };
 }
 
-/** The response body; null on timeout, or `refused` if the request could not be delivered. */
-export type ClientResponse = JsonObject | 'refused' | null;
+export interface Reply {
+  readonly body: JsonObject;
+  /** The whole message, if it may have a floating-point number. `body` cannot tell 12.0 from 12, but Maelstrom does. */
+  readonly line?: string;
+}
+
+/** Null on timeout, or `refused` if the request could not be delivered. */
+export type ClientResponse = Reply | 'refused' | null;
+
+const mayHaveFloat = /\d[.eE]/;
+const stringOrFloat = /"[^"\\]*(?:\\.[^"\\]*)*"|\d+[.eE][-+\d.eE]+/g;
 
 /** Parses a line, or returns an error message. Large numbers may be rounded; see `exactBody`. */
 export function messageIn(line: string): Message | Sentence {
@@ -35,10 +44,23 @@ export function messageIn(line: string): Message | Sentence {
     return message('stdout-not-json');
   }
   if (!isObject(value)) return message('message-not-object');
-  const { src, dest, body, id = 0, ...others } = value;
+  const { src, dest, body, id, ...others } = value;
   if (typeof dest !== 'string') return message('message-without-dest');
   if (!isObject(body)) return message('message-without-body');
-  return { src, dest, body, hasExtras: !Number.isInteger(id) || Object.keys(others).length > 0 };
+  const hasWrongId =
+    id !== undefined && !Number.isInteger(mayHaveFloat.test(line) ? withFractions(line)['id'] : id);
+  return { src, dest, body, hasExtras: hasWrongId || Object.keys(others).length > 0 };
+}
+
+/** Parses a message for a check of its types: each number that is written like 12.0 or 1e3 becomes a fraction. */
+export function withFractions(line: string): JsonObject {
+  return JSON.parse(
+    line.replace(stringOrFloat, (token) => (token.startsWith('"') ? token : '0.5')),
+  ) as JsonObject;
+}
+
+export function replyIn(line: string, parsed: Message): Reply {
+  return { body: exactBody(line, parsed), ...(mayHaveFloat.test(line) && { line }) };
 }
 
 /** The body with large numbers parsed exactly. */

@@ -20,7 +20,15 @@ import { sampleUs as sampleSimulatedUs } from '../../simulator/latency.ts';
 import { SimNetwork, type NetworkConditions } from '../../simulator/network.ts';
 import { quietPersonality } from '../../simulator/personality.ts';
 import type { Journal, Envelope } from './journal.ts';
-import { exactBody, lineFor, messageIn, type ClientResponse, type ClientRequest } from './message.ts';
+import {
+  exactBody,
+  lineFor,
+  messageIn,
+  replyIn,
+  type ClientResponse,
+  type ClientRequest,
+  type Reply,
+} from './message.ts';
 import { exampleLength, Problems, type ProtocolErrors } from './problems.ts';
 import { services } from './services/index.ts';
 import type { Service } from './services/service.ts';
@@ -156,7 +164,7 @@ export class Switchboard {
     }
     const service = this.services.get(dest);
     if (service !== undefined) return this.serve(service, envelope, node, exactBody(line, parsed));
-    if (clientName.test(dest)) return this.completeRequest(envelope, exactBody(line, parsed));
+    if (clientName.test(dest)) return this.completeRequest(envelope, replyIn(line, parsed));
     reject(message('unknown-dest'));
   }
 
@@ -230,14 +238,14 @@ export class Switchboard {
   }
 
   /** Completes a client request. Late responses are ignored. */
-  private completeRequest(envelope: Envelope, body: JsonObject): void {
+  private completeRequest(envelope: Envelope, reply: Reply): void {
     this.journal?.note('arrived', envelope);
-    const { in_reply_to: id = null } = body;
+    const { in_reply_to: id = null } = reply.body;
     const example = `${envelope.from} printed ${envelope.line}`;
     if (id === null) return this.reportProblem(message('no-in-reply-to'), example);
     // Some programs send the id as a string.
     const request = this.requests.get(envelope.to);
-    if (Number(id) === request?.id) return request.end?.(body);
+    if (Number(id) === request?.id) return request.end?.(reply);
     const isLate = request !== undefined && Number(id) < request.id;
     if (!isLate) this.reportProblem(message('stray-reply'), example);
   }

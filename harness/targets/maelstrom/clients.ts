@@ -60,11 +60,12 @@ export class MaelstromClients {
     const request = requestOf(client, node, this.consumers.withOtherLogs(node, fields));
     return {
       request,
-      finish: (response) => {
+      finish: (reply) => {
         pool?.idle.push(client);
-        if (response === null) return { kind: 'timeout' };
-        if (response === 'refused') return { kind: 'refused' };
-        this.responses.inspect(request, response, template);
+        if (reply === null) return { kind: 'timeout' };
+        if (reply === 'refused') return { kind: 'refused' };
+        this.responses.inspect(request, reply, template);
+        const { body: response } = reply;
         this.consumers.learn(node, fields, response);
         if (response['type'] === 'error') return errorOutcome(response, this.dialect);
         return resultIn(response, template, action);

@@ -128,6 +128,6 @@ export class MaelstromNodes implements Wiring, NodeClient {
     const response = await Promise.race([pending, exited ?? pending]);
     if (response === 'refused' || response === null) return null;
     this.clients.responses.inspect(request, response, { type: body.type });
-    return response;
+    return response.body;
   }
 }

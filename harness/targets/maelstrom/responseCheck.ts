@@ -4,7 +4,7 @@
  */
 import type { Json, JsonObject } from '../../base/json.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import type { ClientRequest } from '../../runtime/switchboard/message.ts';
+import { withFractions, type ClientRequest, type Reply } from '../../runtime/switchboard/message.ts';
 import { exampleLength, Problems } from '../../runtime/switchboard/problems.ts';
 import { exactText } from '../../text/exactJson.ts';
 import { flawsOf, isSetUp, type ResponseSchema } from './schemas.ts';
@@ -16,13 +16,21 @@ export class ResponseCheck {
   /** The types of request that got a well-formed success, and not just an empty one. */
   private readonly servedTypes = new Set<string>();
 
-  inspect({ dest: node, body }: ClientRequest, response: JsonObject, schema: ResponseSchema): void {
+  inspect({ dest: node, body }: ClientRequest, reply: Reply, schema: ResponseSchema): void {
     const { type, result } = schema;
-    const flaws = flawsOf(response, schema);
+    const { body: response, line } = reply;
+    const flaws = flawsOf(
+      line === undefined ? response : (withFractions(line)['body'] as JsonObject),
+      schema,
+    );
     const isUseful = result === undefined ? !isSetUp(type) : !isEmpty(response[result] ?? null);
     if (flaws.length === 0 && response['type'] !== 'error' && isUseful) this.servedTypes.add(type);
     const example = (): Phrase =>
-      message('maelstrom.exchange', { node, request: quoted(body), response: quoted(response) });
+      message('maelstrom.exchange', {
+        node,
+        request: quoted(body),
+        response: line?.slice(0, exampleLength) ?? quoted(response),
+      });
     // Go encodes a map that was never made as null. Nothing is lost with such a response.
     const isLost = result === undefined || response[result] !== null;
     for (const flaw of flaws) {

@@ -167,7 +167,7 @@ describe('the switchboard', () => {
     const id = JSON.stringify(last(n1).body['msg_id']);
     board.receive(n1, '{"src":"n1","dest":"c1","body":{"type":"read_ok"}}');
     board.receive(n1, `{"src":"n1","dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
-    assert.deepEqual(await pending, { type: 'read_ok', in_reply_to: id });
+    assert.deepEqual(await pending, { body: { type: 'read_ok', in_reply_to: id } });
     assert.deepEqual(Object.keys(board.report().problems), ['a response to a client has no "in_reply_to"']);
   });
 
@@ -183,8 +183,8 @@ describe('the switchboard', () => {
     respond('c8', 2, 'for c8');
     respond('c7', 2, 'for c7');
     assert.deepEqual(await responses, [
-      { in_reply_to: 2, value: 'for c7' },
-      { in_reply_to: 2, value: 'for c8' },
+      { body: { in_reply_to: 2, value: 'for c7' } },
+      { body: { in_reply_to: 2, value: 'for c8' } },
     ]);
     assert.match(
       Object.keys(board.report().problems).join(),

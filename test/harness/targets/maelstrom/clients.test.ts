@@ -36,7 +36,7 @@ describe("Maelstrom's log consumers", () => {
   /** The offsets that were requested. */
   function poll(key: string, offset: number, msgs: JsonObject, node = n0): Json | undefined {
     const call = clients.call(node, { method: 'POST', path: '/poll', body: { key, offset } });
-    call.finish({ type: 'poll_ok', msgs });
+    call.finish({ body: { type: 'poll_ok', msgs } });
     return call.request.body['offsets'];
   }
 

@@ -18,7 +18,8 @@ describe('the response of a Maelstrom node', () => {
   ): Promise<AttemptOutcome> {
     const dialect = dialects.find(({ name }) => name === workload);
     assert.ok(dialect);
-    const supervisor = { order: () => Promise.resolve(response) } as unknown as SupervisorClient;
+    const reply = response === null || response === 'refused' ? response : { body: response };
+    const supervisor = { order: () => Promise.resolve(reply) } as unknown as SupervisorClient;
     const nodes = new MaelstromNodes(supervisor, dialectIn(revision, dialect), '');
     const profile = profileOf(dialect);
     const outcome = await nodes.send({ host: 'n1', port: 0 }, toWire(profile, action), 1);
