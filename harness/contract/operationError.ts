@@ -117,6 +117,11 @@ export function hasStatus(stored: string | undefined, ...statuses: readonly numb
   return error.code === 'status' && statuses.includes(error.status);
 }
 
+/** For a protocol without statuses, such as Maelstrom's, whose client makes them up. */
+export function withoutStatus(stored: string): string {
+  return stored.replace(/^\d{3} /, '');
+}
+
 /** An exception may come from a driver that lost its connection, so it proves no response, whatever it says. */
 const provesResponse: Readonly<Record<OperationError['code'], boolean>> = {
   timeout: false,

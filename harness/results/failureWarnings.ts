@@ -6,7 +6,7 @@ import { toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
 import { distinct, joined, message, phrase, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
-import { isCrashSymptom } from '../contract/operationError.ts';
+import { isCrashSymptom, withoutStatus } from '../contract/operationError.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
 
@@ -58,7 +58,7 @@ export function failureWarnings(
     const groups = hasSucceeded ? [] : commonErrors(failed);
     const isTranslated = profile.isTranslated === true;
     const describe = (error: string): Phrase =>
-      isTranslated ? storedPhrase(truncate(error.replace(/^\d{3} /, ''))) : describeError(error);
+      isTranslated ? storedPhrase(truncate(withoutStatus(error))) : describeError(error);
     for (const [error, [{ node = '', timeNs } = invocation]] of groups) {
       const why = isCrashSymptom(error) ? errorIn(printedBy(node, timeNs)) : undefined;
       if (why !== undefined) printed.push(message('node-printed', { node, output: truncate(why) }));

@@ -6,7 +6,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import { nsPerMs, type Op } from '../../contract/event.ts';
 import { maelstromQuietMs, type MaelstromRuleKind } from '../../contract/maelstromRules.ts';
 import { message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import { isUnanswered } from '../../contract/operationError.ts';
+import { isUnanswered, withoutStatus } from '../../contract/operationError.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import type { InternalFailure, Results } from '../../contract/results.ts';
 import { exactText } from '../../text/exactJson.ts';
@@ -95,8 +95,7 @@ function failedEcho(config: RunConfig, recorded: Recorded): InternalFailure | un
   if (first === undefined) return undefined;
   const { node = '', value, error = '' } = first;
   const counts = { count: failed.length, all: ended.length };
-  // The status is made up by the client.
-  const quoted = { node, value: exactText(value), error: error.replace(/^\d{3} /, '') };
+  const quoted = { node, value: exactText(value), error: withoutStatus(error) };
   return failureOf('failed-echo', first, message('maelstrom.failed-echo', { ...counts, ...quoted }));
 }
 

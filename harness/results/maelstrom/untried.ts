@@ -1,8 +1,9 @@
 /** Tells the author of a program that fails here, but may pass under Maelstrom, what this run did in addition. Pure. */
 import type { RunConfig } from '../../contract/config.ts';
-import { type Op } from '../../contract/event.ts';
+import { wrongRefusalKind, type Op } from '../../contract/event.ts';
 import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
 import type { Results } from '../../contract/results.ts';
+import type { Anomaly } from '../../contract/verdict.ts';
 import { decidingVerdicts } from '../standing.ts';
 import type { FinalReads } from './finalReads.ts';
 
@@ -35,15 +36,23 @@ function unnoticedNodes({ internalFailure }: Results, { config, finalReads }: Fa
 }
 
 /** Set if every violation was found by a check that Maelstrom lacks. */
-function untriedCheck(results: Results, { finalReads }: FailedRun): Phrase | undefined {
+function untriedCheck(results: Results, { config, history, finalReads }: FailedRun): Phrase | undefined {
   if (results.internalFailure !== undefined) return undefined;
   const violated = decidingVerdicts(results).filter(([, { valid }]) => valid === false);
   const anomalies = violated.flatMap(([, verdict]) => verdict.anomalies);
   if (anomalies.length === 0) return undefined;
   if (anomalies.every(({ kind }) => offsetKinds.has(kind))) return message('maelstrom.untried-offsets');
+  if (config.workload === 'register' && anomalies.every((anomaly) => restsOnError(anomaly, history)))
+    return message('maelstrom.untried-errors');
   if (violated.every(([name]) => name === 'edge-cases')) return message('maelstrom.untried-edge-case');
   if (finalReads !== undefined && finalReads.wrong === undefined) return message('maelstrom.untried-reads');
   return undefined;
+}
+
+/** A read that gets error 20 is recorded as one of null. */
+function restsOnError(anomaly: Anomaly, history: readonly Op[]): boolean {
+  const isEmptyRead = ({ f, type, value }: Op): boolean => f === 'read' && type === 'ok' && value === null;
+  return anomaly.kind === wrongRefusalKind || anomaly.ops.some((index) => isEmptyRead(history[index]!));
 }
 
 /** Nothing shows whether the failure depends on them. */

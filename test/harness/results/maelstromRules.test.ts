@@ -180,6 +180,29 @@ describe('a failed challenge', () => {
   });
 });
 
+describe("the errors 20 and 22 of Maelstrom's lin-kv", () => {
+  const afterWrite = (call: Call, ending: Partial<Op> = {}): Promise<Results> => {
+    const history = historyOf('k0', [{ f: 'write', input: 1 }, call]);
+    return judged({ workload: 'lin-kv' }, history.with(3, { ...history[3]!, ...ending }));
+  };
+  const warning = /Maelstrom may pass this program: it does not check whether an error 20 or 22 is true/;
+
+  it('fail a run if they are false, with a warning', async () => {
+    const refused: Partial<Op> = { type: 'fail', error: '409 precondition-failed', refusal: 'unmet' };
+    const cas = await afterWrite({ f: 'cas', input: [1, 2] }, refused);
+    for (const results of [cas, await afterWrite({ f: 'read', output: null })]) {
+      assert.equal(results.valid, false);
+      assert.match(warningsOf(results), warning);
+    }
+  });
+
+  it('are not mentioned if a value is wrong', async () => {
+    const results = await afterWrite({ f: 'read', output: 2 });
+    assert.equal(results.valid, false);
+    assert.doesNotMatch(warningsOf(results), warning);
+  });
+});
+
 describe('the committed offsets of a Maelstrom log', () => {
   const offsets = [0, 1, 2, 3, 4, 5, 6];
   const log = (listed: (offset: number) => Json): Promise<Results> => {

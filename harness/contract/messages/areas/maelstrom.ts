@@ -91,6 +91,10 @@ export const maelstromMessages = {
     en: () => 'it does not check committed offsets',
     es: () => 'no comprueba los offsets confirmados',
   }),
+  'maelstrom.untried-errors': entry({
+    en: () => 'it does not check whether an error 20 or 22 is true',
+    es: () => 'no comprueba si un error 20 o 22 es cierto',
+  }),
   'maelstrom.untried-edge-case': entry({
     en: () => 'it never sends the same value twice',
     es: () => 'nunca envía el mismo valor dos veces',
