@@ -84,7 +84,7 @@ export class Attempts implements Director {
     return this.waits.next().value ?? 'done';
   }
 
-  handle(op: Op): void {
+  observe(op: Op): void {
     this.script?.handle(op);
   }
 

@@ -4,7 +4,7 @@
  */
 import { assert } from '../base/assert.ts';
 import { createPrng, type Prng } from '../base/prng.ts';
-import type { RunConfig } from '../contract/config.ts';
+import type { RunConfig, SystemConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { LocatedFunction } from '../contract/functionName.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
@@ -127,9 +127,7 @@ export function planSeeded<Model extends System>(
   const profile = target.profile(options);
   requireSupported(target, workload, options);
   const guarantee = chooseGuarantee(target, settings, workload, options);
-  const claim = target.claimFor?.(options, workload.name);
-  const definition = claim ? { ...model, claim: () => claim } : model;
-  const description = describeSystem(definition, { options, nodes, ...identity }, profile);
+  const description = descriptionOf(target, { options, nodes, ...identity }, workload.name);
 
   const { faults, schedule, defaultFaults } = planFaults(target, settings, runtime, {
     ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
@@ -176,6 +174,12 @@ export function planSeeded<Model extends System>(
     ),
     defaultFaults,
   };
+}
+
+function descriptionOf(target: SystemUnderTest, config: SystemConfig, workload: string): SystemDescription {
+  const claim = target.claimFor?.(config.options, workload);
+  const definition = { ...target.model, ...(claim && { claim: () => claim }) };
+  return describeSystem(definition, config, target.profile(config.options));
 }
 
 /** Null if the system's whole claim is to be checked. Throws UsageError. */

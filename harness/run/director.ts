@@ -1,7 +1,6 @@
 /** The interface for driving a run from its start until healing, in place of a generator and a fault schedule. */
 import type { NodeId } from '../base/ids.ts';
 import type { ConvergenceTiming } from '../contract/claim.ts';
-import type { NodeResponse } from '../client/client.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { Op } from '../contract/event.ts';
 import type { Phrase } from '../contract/messages/index.ts';
@@ -12,18 +11,15 @@ import type { Completion } from '../generator/interpreter.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { LeaderWatch } from './leader/leaderWatch.ts';
 import type { ProgressCheck } from './progress/progressCheck.ts';
+import type { WatchingPart } from './watchingPart.ts';
 import type { RuntimePort } from './runtimePort.ts';
 
 /** When to dispatch again if nothing happens earlier, or `done` if there is no more work. */
 export type Next = { readonly untilNs: number | null } | 'done';
 
-export interface Director {
+export interface Director extends WatchingPart {
   /** Performs all work that is currently possible. */
   dispatch(nowNs: number): Next;
-  /** Receives each history event as it is recorded. */
-  handle?(op: Op): void;
-  /** Receives each response to a client, before the event that it leads to. */
-  onResponse?(response: NodeResponse): void;
   /** Returns what to record for an operation that has completed. It may only say less than `completion` does. */
   amend?(invocation: Op, completion: Completion, nowNs: number): Completion;
   onBreakpoint?(report: BreakpointReport): void;

@@ -6,13 +6,14 @@
 import type { NodeId } from '../base/ids.ts';
 import { hookedFault, hookRequests, type MemberHooks } from '../contract/memberHooks.ts';
 import type { Phrase } from '../contract/messages/index.ts';
+import { roundEvents } from '../contract/round.ts';
 import type { MembershipRequests } from '../contract/system.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { ProcessFailure } from '../contract/processFailure.ts';
-import type { Roles } from '../contract/roster.ts';
-import type { DiskWrites, Held, PowerLoss } from '../contract/runtime.ts';
+import type { Roster } from '../contract/roster.ts';
+import type { BreakpointReport, Held, Report } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { TrapReport } from '../contract/trap.ts';
 import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
@@ -38,10 +39,7 @@ export interface FaultInjectionOptions {
   readonly profile: ApiProfile;
   readonly timings: RunTimings;
   readonly schedule: readonly ScheduleEntry[];
-  readonly nodes: readonly NodeId[];
-  readonly roles: Roles;
-  /** The nodes that are only proxies for the others. */
-  readonly fronts: readonly NodeId[];
+  readonly roster: Roster;
   /** Null if the nodes take no membership requests. */
   readonly membership: MembershipRequests | null;
   readonly memberHooks?: MemberHooks | undefined;
@@ -57,6 +55,11 @@ export interface FaultInjectionOptions {
   readonly onHealed: () => void;
   readonly onStatus?: LeaderWatchOptions['onStatus'];
 }
+
+type FaultsReport = Exclude<
+  Report,
+  { readonly kind: 'start' | 'wake' | 'outcome' | 'state' | 'interrupt' | 'from-function' } | BreakpointReport
+>;
 
 /** How long an interrupted run waits for restarts: a little longer than the hooks of a restart may go on. */
 const interruptedRestartMs = 8000;
@@ -81,8 +84,8 @@ export class FaultInjection implements DirectedFaults {
   private actingSinceNs: number | undefined;
 
   constructor(options: FaultInjectionOptions) {
-    const { port, requests, profile, timings, schedule, nodes, roles, fronts, memberHooks, leaders } =
-      options;
+    const { port, requests, profile, timings, schedule, memberHooks, leaders } = options;
+    const { all: nodes, roles, fronts } = options.roster;
     const membership = memberHooks ? hookRequests : options.membership;
     this.options = options;
     this.knownNodes = nodes;
@@ -132,17 +135,17 @@ export class FaultInjection implements DirectedFaults {
   }
 
   private createHold(): FailoverHold {
-    const { schedule, roles, clients, port } = this.options;
+    const { schedule, roster } = this.options;
     return new FailoverHold({
       entries: schedule.filter(holdsLeader),
-      roles,
+      roles: roster.roles,
       leaders: this.leaderWatch,
       start: (entry, nowMs) => this.follow(this.nemesis.startSoon([entry], nowMs, this.leaderTarget)),
       endAt: (id, endMs) => {
         this.nemesis.endAt(id, endMs);
         this.planNemesis();
       },
-      record: (outcome) => clients.recordNemesis({ f: 'failover', value: { outcome } }, port.nowNs),
+      record: (outcome) => this.record({ f: 'failover', value: { outcome } }),
     });
   }
 
@@ -206,26 +209,38 @@ export class FaultInjection implements DirectedFaults {
     }
   }
 
-  /** Handles a completed batch. Batches that already timed out are ignored. */
-  onPerformed(id: number, problems: readonly string[], down: readonly NodeId[] = []): void {
-    this.batches.onPerformed(id, { problems, down });
+  /** Handles what the runtime says about its nodes and actions. A batch that has already timed out is ignored. */
+  handle(report: FaultsReport): void {
+    switch (report.kind) {
+      case 'performed':
+        return this.batches.onPerformed(report.id, { problems: report.problems, down: report.down ?? [] });
+      case 'damaged':
+        return this.nemesis.damaged(report.node, report);
+      case 'writes':
+        return this.record({ f: 'disk-writes', value: { node: report.node, ...report.writes } });
+      case 'held':
+        return this.onHeld(report);
+      case 'slow-sync':
+        return this.record({ f: roundEvents.slowSync, value: { node: report.node, ms: report.ms } });
+      case 'thread-pause':
+        return this.record({ f: roundEvents.threadPause, value: { ...report.pause } });
+      case 'exited':
+        return this.onExited(report.node, report.why, report.failure);
+      case 'not-started':
+        return this.failedStarts.add(report.node, report.failure);
+      case 'lease-lost':
+        return this.record({ f: 'lease-lost', value: { node: report.node, why: report.why } });
+      case 'trap':
+        return this.onTrap(report);
+    }
   }
 
-  onDamaged(node: NodeId, loss: PowerLoss): void {
-    this.nemesis.damaged(node, loss);
-  }
-
-  onWrites(node: NodeId, writes: DiskWrites): void {
-    const event = { f: 'disk-writes', value: { node, ...writes } };
+  private record(event: NemesisEvent): void {
     this.options.clients.recordNemesis(event, this.options.port.nowNs);
   }
 
-  onLeaseLost(node: NodeId, why: string): void {
-    this.options.clients.recordNemesis({ f: 'lease-lost', value: { node, why } }, this.options.port.nowNs);
-  }
-
-  onHeld(held: Held): void {
-    this.options.clients.recordNemesis(this.nemesis.held(held), this.options.port.nowNs);
+  private onHeld(held: Held): void {
+    this.record(this.nemesis.held(held));
     this.batches.onHeld(held);
     if (held.fault !== hookedFault) return;
     if (!held.isDown && !held.hasFailedToStart)
@@ -242,24 +257,19 @@ export class FaultInjection implements DirectedFaults {
     if (shortened.length > 0) this.planNemesis();
   }
 
-  onTrap(report: TrapReport): void {
+  private onTrap(report: TrapReport): void {
     if (this.triggered === null) return;
-    const { port, clients } = this.options;
+    const { port } = this.options;
     const { events, entries } = this.triggered.on(report, port.elapsedMs());
-    for (const event of events) clients.recordNemesis(event, port.nowNs);
+    for (const event of events) this.record(event);
     if (entries.length > 0) this.follow(this.nemesis.startSoon(entries, port.elapsedMs(), this.leaderTarget));
   }
 
-  onNotStarted(node: NodeId, failure: ProcessFailure): void {
-    this.failedStarts.add(node, failure);
-  }
-
-  onExited(node: NodeId, why: string, failure?: ProcessFailure): void {
-    const { clients, port } = this.options;
+  private onExited(node: NodeId, why: string, failure?: ProcessFailure): void {
     this.warnings.push(exitWarning(node, why));
     this.downNodes = [...this.downNodes, node];
     const event = this.nemesis.exited(node, why);
-    clients.recordNemesis(failure ? withFailures(event, { [node]: failure }) : event, port.nowNs);
+    this.record(failure ? withFailures(event, { [node]: failure }) : event);
   }
 
   get isBusy(): boolean {
@@ -291,9 +301,8 @@ export class FaultInjection implements DirectedFaults {
 
   /** Undoes all faults. */
   heal(membersTimeoutMs: number): void {
-    const { port, clients } = this.options;
-    if (this.triggered !== null) port.setTraps([]);
-    for (const event of this.triggered?.stopAll() ?? []) clients.recordNemesis(event, port.nowNs);
+    if (this.triggered !== null) this.options.port.setTraps([]);
+    for (const event of this.triggered?.stopAll() ?? []) this.record(event);
     this.triggered = null;
     this.hold = null;
     this.awaitMembers(membersTimeoutMs);
@@ -320,9 +329,9 @@ export class FaultInjection implements DirectedFaults {
 
   /** Executes a nemesis step: records its events and performs its actions. */
   private follow({ events, actions }: NemesisStep): void {
-    const { port, clients, onHealed } = this.options;
+    const { port, onHealed } = this.options;
     for (const event of this.failedStarts.attachTo(events)) {
-      clients.recordNemesis(this.withDuration(event), port.nowNs);
+      this.record(this.withDuration(event));
       this.hold?.onEvent(event, this.nowMs);
     }
     if (actions.length > 0) this.batches.perform(actions);

@@ -3,21 +3,23 @@
  * and does nothing if that already has what it would add.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { Phrase } from '../contract/messages/index.ts';
 import { readsWithoutMs } from './absences/readsWithout.ts';
 import type { Next } from './director.ts';
 import { edgeCases } from './edgeCases.ts';
 import type { FinishedRun, FollowUp, Step } from './followUp.ts';
 import { lateWrites } from './lateWrites.ts';
+import { writeOrderOf } from './lossChecker.ts';
 import { missedReads } from './missedReads.ts';
-import { catchUp, catchUpMs } from './progress/catchUp.ts';
+import { catchUp } from './progress/catchUp.ts';
 import { finalDemand } from './progress/finalDemand.ts';
-import type { ProgressCheck } from './progress/progressCheck.ts';
+import { canCutFollower } from './progress/missedWrite.ts';
 import { quietMsOf } from './recoveryPolicy.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
 import { cutsEachNode, replicaReads } from './replicaReads.ts';
 import { surveyMs } from './replicaSurvey.ts';
-import { recoveryWriteMs, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
-import { settlingFor } from './sessions.ts';
+import type { RunParts } from './runParts.ts';
+import { checkedLevels, recoveryWriteMs, type RunnerOptions } from './runnerOptions.ts';
 import { viewProbe } from './viewProbe.ts';
 
 /** The writes come last, because they could repair what the reads should show. */
@@ -33,16 +35,19 @@ const followUps: readonly FollowUp[] = [
 ];
 
 /** The longest that all of them can take, with any wait before the final reads. */
-export function followUpsMs(options: RunnerOptions, timings: RunTimings, progress: ProgressCheck): number {
+export function followUpsMs(
+  { timings, progress, settling, catchUpMs }: RunParts,
+  options: RunnerOptions,
+): number {
   const { description, config, stalls } = options;
   const { finalReadsTimeoutMs } = timings;
   const { isProxied } = description.roster;
   // The timing of replicas that may be read directly.
-  const behindProxy = isProxied ? settlingFor(description.claim, config.guarantee) : undefined;
+  const behindProxy = isProxied ? settling : undefined;
   const replicasMs = behindProxy && surveyMs(timings) + finalReadsTimeoutMs + behindProxy.deadlineMs;
   const demandMs = stalls?.atEnd === undefined ? 0 : 2 * progress.limitMs;
   const withoutMs = isProxied && cutsEachNode(options) ? readsWithoutMs(config.nodes, timings) : 0;
-  const progressMs = demandMs + catchUpMs(progress, options);
+  const progressMs = demandMs + catchUpMs;
   const edgeCasesMs = options.asksEdgeCases === true ? finalReadsTimeoutMs : 0;
   // Missed reads, late writes and the view's probe each get the time of the final reads.
   return (
@@ -57,10 +62,32 @@ export function followUpsMs(options: RunnerOptions, timings: RunTimings, progres
 }
 
 export class FollowUps {
+  readonly warnings: Phrase[] = [];
+  readonly observed: { viewChanged?: boolean } = {};
   private readonly steps: Iterator<Step, void>;
   private step: Step | void;
 
-  constructor(options: RunnerOptions, run: FinishedRun) {
+  constructor(parts: RunParts, options: RunnerOptions, hasFinalReads: boolean) {
+    const { port, clients, requests, profile, settling, timings, history, progress, faults } = parts;
+    const { config, description, workload, stalls, leader } = options;
+    const { claim, roster } = description;
+    const run: FinishedRun = {
+      ...{ port, clients, requests, workload, profile, roster, settling, timings, history, hasFinalReads },
+      concurrency: config.concurrency,
+      progress,
+      stalls,
+      rejectedKinds: parts.responses.rejectedKinds,
+      isDirected: parts.director !== undefined,
+      catchUpMs: parts.catchUpMs,
+      levels: checkedLevels(options),
+      writeOrder: writeOrderOf(claim, config, faults.leaderWatch.observed),
+      isAllDown: faults.nodes.every((node) => faults.down.includes(node)),
+      fixedLeader: leader ?? (config.submission?.manifest.leader && roster.nodes[0]),
+      canCutFollower: canCutFollower(options),
+      isPartlyReplicated: Number(config.options['n']) < config.nodes,
+      warn: (warning) => this.warnings.push(warning),
+      onViewProbed: (hasChanged) => (this.observed.viewChanged = hasChanged),
+    };
     this.steps = stepsOf(run, options);
     this.step = this.steps.next().value;
   }

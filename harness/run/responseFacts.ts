@@ -2,39 +2,48 @@
 import type { NodeResponse } from '../client/client.ts';
 import { isWriteWithoutContext } from '../client/contexts.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { Claim } from '../contract/claim.ts';
 import type { RunObservations } from '../contract/evidence.ts';
+
+interface Watched {
+  readonly profile: ApiProfile;
+  readonly claim: Claim;
+  readonly clients: { readonly isRecorded: boolean };
+  /** Grows as events are recorded. */
+  readonly history: readonly unknown[];
+}
 
 export class ResponseFacts {
   readonly rejectedKinds = new Set<string>();
-  readonly lastResponses: Record<'toClient' | 'toProbe', Record<string, number>> = {
+  private readonly lastResponses: Record<'toClient' | 'toProbe', Record<string, number>> = {
     toClient: {},
     toProbe: {},
   };
   private writesLackContext = false;
-  private readonly profile: ApiProfile;
-  private readonly claimsSiblings: boolean;
+  private readonly run: Watched;
 
-  constructor(profile: ApiProfile, claimsSiblings: boolean) {
-    this.profile = profile;
-    this.claimsSiblings = claimsSiblings;
+  constructor(run: Watched) {
+    this.run = run;
   }
 
-  add(response: NodeResponse, recipient: 'toClient' | 'toProbe', historyLength: number): void {
-    const { node, action, outcome, isOk, isRejected } = response;
-    this.lastResponses[recipient][node] = historyLength;
+  onProbed(node: string): void {
+    this.lastResponses.toProbe[node] = this.run.history.length;
+  }
+
+  onResponse({ node, action, outcome, isOk, isRejected }: NodeResponse): void {
+    const { profile, claim, clients, history } = this.run;
+    this.lastResponses[clients.isRecorded ? 'toClient' : 'toProbe'][node] = history.length;
     if (isRejected && action.kind === 'call') this.rejectedKinds.add(action.f);
-    if (isOk && this.claimsSiblings)
-      this.writesLackContext ||= isWriteWithoutContext(this.profile, action, outcome.body);
+    if (isOk && claim.siblings === true)
+      this.writesLackContext ||= isWriteWithoutContext(profile, action, outcome.body);
   }
 
-  get observed(): Pick<
-    RunObservations,
-    'lastResponses' | 'rejectedKinds' | 'writesLackContext' | 'replyPatterns'
-  > {
+  get observed(): Partial<RunObservations> {
     const { lastResponses, rejectedKinds, writesLackContext } = this;
+    const { replyPatterns } = this.run.profile;
     return {
       lastResponses,
-      ...(this.profile.replyPatterns && { replyPatterns: this.profile.replyPatterns }),
+      ...(replyPatterns && { replyPatterns }),
       ...(rejectedKinds.size > 0 && { rejectedKinds: [...rejectedKinds] }),
       ...(writesLackContext && { writesLackContext }),
     };

@@ -60,7 +60,5 @@ export class SessionDirector implements Director {
     return completion;
   }
 
-  handle(): void {}
-
   onBreakpoint(): void {}
 }

@@ -57,7 +57,7 @@ export class SearchDirector implements Director {
   /** The sender of the last message to the process that is observed. */
   private lastHeard: NodeId | undefined;
   /** The messages of the node at which faults are about to change. */
-  private observed: ObservedMessage[] = [];
+  private messages: ObservedMessage[] = [];
   /** The details of requests, until they can be recorded. */
   private readonly details: NemesisEvent['value'][] = [];
   private lastClock: Json | undefined;
@@ -75,7 +75,7 @@ export class SearchDirector implements Director {
     return this.waits.next().value ?? 'done';
   }
 
-  handle(op: Op): void {
+  observe(op: Op): void {
     this.history.push(op);
     this.script?.handle(op);
   }
@@ -92,9 +92,9 @@ export class SearchDirector implements Director {
   }
 
   onBreakpoint(report: BreakpointReport): void {
-    if (report.kind === 'breakpoint-set') this.observed = [];
+    if (report.kind === 'breakpoint-set') this.messages = [];
     else {
-      this.observed.push(report.message);
+      this.messages.push(report.message);
       if (report.message.direction === 'received') this.lastHeard = report.message.peer;
     }
     this.script?.onBreakpoint(report);
@@ -205,9 +205,9 @@ export class SearchDirector implements Director {
     const { node, after, withinMs } = atMessage;
     const isAwaited = ({ direction, count }: ObservedMessage): boolean =>
       direction === after.direction && count === after.count;
-    this.observed = [];
+    this.messages = [];
     port.setBreakpoint({ node: this.numbered[node - 1]!, after });
-    yield* waitUntil(port, () => this.observed.some(isAwaited), port.inMs(withinMs));
+    yield* waitUntil(port, () => this.messages.some(isAwaited), port.inMs(withinMs));
     yield* this.play([{ wait: reactionMs }]);
     const steps = this.changesTo(faults);
     yield* this.play(steps.filter((step) => 'start' in step));

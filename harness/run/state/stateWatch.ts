@@ -9,7 +9,7 @@ import { hookCallIn, hookedFault } from '../../contract/memberHooks.ts';
 import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
-import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
+import type { Command, Report, StateSample, WireOutcome } from '../../contract/runtime.ts';
 import {
   raftSummary,
   stateCall,
@@ -103,7 +103,12 @@ export class StateWatch implements SampledStates {
     return [...this.latest].find(([, raft]) => isFollowed(raft))?.[0];
   }
 
-  onOperation(op: Op, nowNs: number): void {
+  onReport(report: Report, nowNs: number): void {
+    if (report.kind === 'state') this.add(report.sample, nowNs);
+    if (report.kind === 'exited') this.onEnded();
+  }
+
+  observe(op: Op, nowNs: number): void {
     this.progress.onOperation(op, nowNs);
   }
 

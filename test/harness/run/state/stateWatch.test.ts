@@ -59,7 +59,7 @@ describe('the samples of a declared route', () => {
     for (const [at, step] of steps.entries())
       if (step === 'write')
         for (const type of ['invoke', 'ok'] as const)
-          watch.onOperation({ index: at, timeNs: at, process: 0, type, f: 'write', value: at }, at);
+          watch.observe({ index: at, timeNs: at, process: 0, type, f: 'write', value: at }, at);
       else watch.add({ node: nodeId(1), life: 0, askedNs: at, outcome: ok(step) }, at);
     return english(watch.findings());
   }
