@@ -185,6 +185,11 @@ export interface System {
   readonly describe?: Descriptions;
 }
 
+/** Whether the nodes of a model, or of a program that names it, have a Raft's state, and must keep its invariants. */
+export function implementsRaft(model: Pick<System, 'describe'> | undefined): boolean {
+  return model?.describe?.raft !== undefined;
+}
+
 /**
  * Short labels for diagrams. These functions also receive proxy messages and statuses, and return undefined for them.
  */

@@ -1,8 +1,11 @@
 /** Which items a program loses if its state is absent where the rubric requires it. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem, Text } from '../../contract/grading.ts';
+import { noModelName } from '../../contract/submission.ts';
+import { implementsRaft } from '../../contract/system.ts';
 import { faultsIn } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { InvariantName } from '../../checkers/raft/finding.ts';
+import { baseModelNamed } from '../../targets/submission/noModel.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { hasOwnerOfInvariants } from './owners.ts';
 
@@ -24,17 +27,13 @@ export function stateFault(
 ): Pick<ItemGrade, 'status' | 'points' | 'why'> | undefined {
   const { state, model } = rulesFor(rubric, item);
   if (state === undefined) return undefined;
+  const isRaft = implementsRaft(baseModelNamed(model ?? noModelName));
   const isAboutInvariants =
-    model === 'raft' &&
-    item.tests?.some((name) => directedTestNamed(name)?.invariants !== undefined) === true;
+    isRaft && item.tests?.some((name) => directedTestNamed(name)?.invariants !== undefined) === true;
   if (!isAboutInvariants && hasOwnerOfInvariants(item, rubric)) return undefined;
   // A rubric names `applied` for a Raft whose log and vote cannot be seen.
   const ofRaft = typeof state === 'object' && state.applied !== undefined ? [roleAndTerm] : allFields;
-  const why = missingState(
-    trials,
-    typeof state === 'string' ? state : state.path,
-    model === 'raft' ? ofRaft : [],
-  );
+  const why = missingState(trials, typeof state === 'string' ? state : state.path, isRaft ? ofRaft : []);
   if (why === undefined) return undefined;
   return trials.every(mayBeTooShort)
     ? { status: 'withheld', points: 0, why: tooShort }

@@ -1,6 +1,7 @@
 /**
- * Presents a submission as a `System`: the claims and options of the model it names, with its own defaults. Plans,
- * verdicts and repro commands then need no special case. Pure.
+ * Presents a submission as a `System`, so that plans, verdicts and repro commands need no special case. It is built up from what
+ * the manifest states, and from what the manual says that its `model` means (docs/reference/programs.md). Whatever else is true
+ * of the reference model stays with that. Pure.
  */
 import type { Claim } from '../../contract/claim.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
@@ -23,8 +24,24 @@ import { allowsFaultKind, limitedClaim } from './randomRuns.ts';
 /** The default cluster size. */
 export const nodesDefault = 3;
 
-/** Not taken over from the model: power loss is a claim of its own, and manifests cannot describe membership changes. */
-const unclaimedFaults: readonly FaultKind[] = ['disks', 'members'];
+/** What `model` means apart from a claim and faults: an API with its workloads, who leads, and which nodes must serve. */
+const meantByModel = [
+  'name',
+  'summary',
+  'api',
+  'servedApi',
+  'routes',
+  'servedRoutes',
+  'workloads',
+  'unsuited',
+  'sized',
+  'describe',
+  'leaderless',
+  'firstLeads',
+  'failoverTimeoutMs',
+  'redundancy',
+  'hasSpecialQuorums',
+] as const;
 const linkFaults: readonly FaultKind[] = ['partitions', 'poor-links'];
 
 /**
@@ -38,6 +55,11 @@ const exerciseDefaults: Readonly<Record<string, string | number>> = {
   antiEntropyInterval: 0,
 };
 
+function meantBy(base: System): Pick<System, (typeof meantByModel)[number]> {
+  const given = meantByModel.filter((field) => field in base).map((field) => [field, base[field]]);
+  return Object.fromEntries(given) as ReturnType<typeof meantBy>;
+}
+
 export function accessOf(manifest: Manifest): NodeAccess {
   if (hasPeerPlaceholder(Object.values(templatesOf(manifest)).flat())) return { peers: 'given' };
   return { peers: manifest.ports === undefined ? 'unknown' : 'fixed' };
@@ -50,21 +72,21 @@ export function isPartitionable(manifest: Manifest, network: NetworkKind): boole
 
 /** Builds a submission's model. `base` is the reference model named in the manifest. */
 export function modelOf(manifest: Manifest, base: System): System {
-  // Built-in proxies and membership changes exist only in reference nodes.
-  const { front: _front, membership: _membership, ...inherited } = base;
   const given = declaredOptions(manifest, base);
   const isDurable = manifest.durable !== false;
   const survivesPowerLoss = isDurable && manifest.survivesPowerLoss === true;
+  const claimed: FaultKind[] = [...linkFaults, 'pauses'];
+  if (isDurable) claimed.push('crashes');
+  if (!mayOrderByClock(manifest, base)) claimed.push('clocks');
   const survives = (options: OptionValues): readonly FaultKind[] => [
+    // The options may give up some of them, and an assignment may ask for fewer.
     ...base
       .survives(options)
-      .filter((kind) => allowsFaultKind(kind, manifest.random))
-      .filter((kind) => !unclaimedFaults.includes(kind) && (isDurable || kind !== 'crashes'))
-      .filter((kind) => kind !== 'clocks' || !mayOrderByClock(manifest, base)),
+      .filter((kind) => claimed.includes(kind) && allowsFaultKind(kind, manifest.random)),
     ...(survivesPowerLoss ? (['disks'] as const) : []),
   ];
   return {
-    ...inherited,
+    ...meantBy(base),
     ...(manifest.proxy && {
       front: {
         model: base,

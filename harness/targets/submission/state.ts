@@ -3,9 +3,11 @@ import type { Adapter } from '../../contract/adapter.ts';
 import { message } from '../../contract/messages/index.ts';
 import { stateCall, type StateSource } from '../../contract/state.ts';
 import type { Manifest } from '../../contract/submission.ts';
+import { implementsRaft } from '../../contract/system.ts';
 import type { RaftState } from '../../contract/trace.ts';
 import type { LogExtent } from '../../contract/watcher.ts';
 import { readRaft } from '../../run/state/raftFields.ts';
+import { baseModelNamed } from './noModel.ts';
 
 /** The route takes precedence. Undefined if there is neither. */
 export function stateSourceOf(
@@ -18,7 +20,7 @@ export function stateSourceOf(
     request: path === undefined ? stateCall : { method: 'GET', path },
     name: path === undefined ? message('adapter-state') : `GET ${path}`,
     ...(atomic === true && { isAtomic: true }),
-    ...(model === 'raft' && {
+    ...(implementsRaft(baseModelNamed(model)) && {
       raft: { read: (json) => readRaft(json, names), isDurable: durable !== false },
       logExtent: (_, raft) => logExtentOf(raft),
     }),
