@@ -5,6 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { ByLanguage } from '../harness/contract/language.ts';
+import { isAssumed } from '../harness/results/standing.ts';
 import { stallKind } from '../harness/contract/results.ts';
 import { describeTarget } from '../harness/contract/target.ts';
 import { behaviourStyle } from './behaviour/style.ts';
@@ -91,7 +92,7 @@ export function renderPage(
   const isChecked = results.problem === undefined;
   const isRun = runPanels !== undefined;
   const isViolated = anomalies.length > 0 || results.internalFailure !== undefined;
-  const leading = explanation && anomalies[0];
+  const leading = explanation || isAssumed(results) ? anomalies[0] : undefined;
   const violationNs = leading?.timeNs ?? results.internalFailure?.timeNs;
   const story = isViolated ? violationStory(view, anomalies[0], faults) : null;
   const slowest = isChecked && !isViolated ? slowestStory(view, faults) : null;

@@ -10,6 +10,7 @@ import type { Gap, InternalFailure, Problem, Results } from '../contract/results
 import type { Anomaly, Validity } from '../contract/verdict.ts';
 import { ignoredColumns, type Mapping } from '../history/tables/mapping.ts';
 import { specNameOf } from '../history/operationNames.ts';
+import { checkStated } from '../results/assumptions.ts';
 import { requiringEvidence } from '../results/evidence/index.ts';
 import { rwRegister } from '../specs/txn.ts';
 import { inconclusive, type CheckPlan } from '../verdict/checkPlan.ts';
@@ -141,10 +142,8 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
   const budget = effort.startBudget(history.operations.length);
   const { format, path } = recording.source;
   const triesBothInitials = format.allowsInitialZero && isInitialUnspecified(input) && mayStartAtZero(input);
-  const outcome = runChecks(history, planOf(input), {
-    ...effort,
-    budget: triesBothInitials ? shareOf(budget, nilAttemptShare) : budget,
-  });
+  const fromNil = { ...effort, budget: triesBothInitials ? shareOf(budget, nilAttemptShare) : budget };
+  const outcome = checkStated(history, (checked) => runChecks(checked, planOf(input), fromNil));
   if (!triesBothInitials || outcome.valid === true) return { input, outcome };
   // Reads of 0 leave weak isolation levels undecided from nil, if a transaction also writes 0.
   if (outcome.valid === 'unknown' && spec.name !== rwRegister.name) return { input, outcome };

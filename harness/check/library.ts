@@ -7,6 +7,7 @@ import type { HistoryInput } from '../history/eventInput.ts';
 import { doubtFromNotes } from '../history/formats/clientNotes.ts';
 import { historyFormats, recognisedFormat } from '../history/formats/index.ts';
 import { overridden } from '../history/tables/mapping.ts';
+import { checkStated } from '../results/assumptions.ts';
 import { requiringEvidence } from '../results/evidence/index.ts';
 import { specs } from '../specs/index.ts';
 import { runPaths } from '../store/runFolder.ts';
@@ -65,7 +66,8 @@ export function check(input: HistoryInput, given: CheckOptions): CheckResult {
   const origin = origins.get(history as object);
   const { subject, plan, effort, reading, history: events, warnings: ofNotes } = requestOf(input, given);
   if (!origin || !specs.includes(subject.spec)) {
-    const checked = runChecks(events, requiringEvidence(plan, events, subject.spec), effort);
+    const required = requiringEvidence(plan, events, subject.spec);
+    const checked = checkStated(events, (each) => runChecks(each, required, effort));
     const doubt = checked.valid === false ? doubtFromNotes(events.events) : undefined;
     const settled = doubt === undefined ? checked : undecidedOutcome(events, plan, doubt);
     return resultOf(settled, subject.spec, [...ofNotes, ...assumptionsOf(settled)]);

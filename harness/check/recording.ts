@@ -20,6 +20,7 @@ import { inferMapping } from '../history/tables/infer.ts';
 import type { MappedTable } from '../history/tables/mapping.ts';
 import { Table } from '../history/tables/table.ts';
 import { isRead, possibleOutput } from '../history/tables/unmapped.ts';
+import { withEarlierRefusalsMarked } from './earlierRefusals.ts';
 import { locate } from './locate.ts';
 import type { InputOptions } from './options.ts';
 import { runOf, type StoredRun } from './storedRun.ts';
@@ -69,7 +70,10 @@ const realpathOf = (file: string): string => orElse(() => realpathSync(file), fi
 /** Throws UsageError if the file is malformed. */
 export function readRecording(source: Source, { reading, mapping, sort }: InputOptions): Recording {
   const { file, format, config, onBytes } = source;
-  const recording = { ...readHistoryFile(file, format, reading, { mapping, sort, onBytes }), source };
+  const stored = readHistoryFile(file, format, reading, { mapping, sort, onBytes });
+  const history =
+    config === undefined ? stored.history : withEarlierRefusalsMarked(stored.history, file, config);
+  const recording = { ...stored, history, source };
   // If the results are in an ignored column, every read would seem to have returned null.
   const read =
     config === undefined && mapping.columns?.output === undefined && readWithoutResults(recording.history);

@@ -186,7 +186,9 @@ function unknownLines(results: Results, language: Language, alreadyShown: readon
     const reason = results.checkers[name]?.reason ?? words.noReason;
     if (!alreadyShown.includes(reason)) byReason.set(reason, [...(byReason.get(reason) ?? []), name]);
   }
-  return [...byReason].map(([reason, names]) => `  ${words.noVerdictOn} ${names.join(', ')}: ${reason}`);
+  return [...byReason].map(
+    ([reason, names]) => `  ${words.noVerdictOn} ${names.join(', ')}: ${reason.replaceAll('\n', '\n    ')}`,
+  );
 }
 
 /** `team-7 (quorum)`, `raft`, `redis 7.0.15`. */

@@ -24,7 +24,7 @@ import { attemptOutcome, failureType, type AttemptOutcome } from './outcome.ts';
 import { toWire, withField, withoutField } from './profile.ts';
 import { quotationOf, type RefusalReader } from './refusals.ts';
 import { NodeChoice } from './nodeChoice.ts';
-import type { Refusal } from '../contract/event.ts';
+import type { AssumedRefusal, Refusal } from '../contract/event.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
@@ -103,7 +103,8 @@ export type ClientResult =
 
 /** The fields that the history records of a refusal. */
 interface Refused {
-  readonly refusal: Refusal;
+  readonly refusal?: Refusal | undefined;
+  readonly assumed?: AssumedRefusal | undefined;
   readonly error: string;
 }
 
@@ -206,7 +207,7 @@ export class Client {
     const { node } = attempt;
     const { action } = current.operation;
     const route = routeName(node, action.kind);
-    const { classified, refused } = this.classify(action, outcome, this.routes.has(route));
+    const { classified, refused } = this.classify(current, outcome, this.routes.has(route));
     const isOk = classified.kind === 'ok';
     const isRejected = classified.kind === 'noEffect' && classified.decided;
     if (isOk) this.routes.add(route);
@@ -256,20 +257,25 @@ export class Client {
 
   /** A refusal was decided by executing the operation, whatever its status would mean otherwise. */
   private classify(
-    action: Action,
+    { operation: { action }, unclear, open }: PendingOperation,
     response: WireOutcome,
     hasRoute: boolean,
   ): { readonly classified: AttemptOutcome; readonly refused?: Refused } {
     const { profile, refusals } = this.options;
     const outcome = attemptOutcome(profile, action, response, hasRoute);
     if (response.kind !== 'answer' || refusals === undefined) return { classified: outcome };
-    const attempt = { action, response, outcome, hasRoute };
-    const refusal = refusals.read(attempt);
-    if (refusal === undefined && !refusals.isDenied(attempt)) return { classified: outcome };
+    const denial = refusals.read({ action, response, outcome, hasRoute });
+    if (denial === undefined) return { classified: outcome };
     const error = quotationOf(profile, action, response);
     const classified: AttemptOutcome =
       action.kind === 'sell' ? { kind: 'ok', result: false } : { kind: 'noEffect', decided: true, error };
-    return refusal === undefined ? { classified } : { classified, refused: { refusal, error } };
+    if (denial.assumed === undefined)
+      return { classified, ...(denial.refusal && { refused: { refusal: denial.refusal, error } }) };
+    // Only a decided response settles the other attempts of the operation.
+    const isSettled =
+      outcome.kind === 'noEffect' && (outcome.decided || (unclear === null && open.length === 0));
+    const otherwise = outcome.kind === 'ok' ? 'ok' : isSettled ? 'fail' : 'info';
+    return { classified, refused: { ...denial, assumed: { ...denial.assumed, otherwise }, error } };
   }
 
   private onOk(current: PendingOperation, result: Json, node: NodeId): ClientResult {

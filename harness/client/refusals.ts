@@ -4,24 +4,22 @@
  * So a response counts only if one of these holds:
  *
  * - The manifest declares it. Then no other response to that operation counts.
- * - Its protocol leaves no doubt: `false`, a user's `Refused`, or the error codes 20 and 22.
- * - The program gave one of that shape to a probe that it had to refuse, and to none that had to succeed (run/refusalProbes.ts).
- *
- * Two more kinds count only until the first fault, because a node that has lost its peers may use them for anything: a learnt shape
- * with a success status, and a 404 that no probe got, from a node that has served the same operation.
+ * - Its protocol leaves no doubt: a result of `false`, a user's `Refused`, or the error codes 20 and 22.
+ * - It is assumed to be one, which steers the run but cannot convict (results/assumptions.ts): an adapter returned `false`, or a probe
+ *   that had to be refused got a response of that shape (run/refusalProbes.ts), or it is a 404 from a node that has the route.
  */
 import { fieldsOf, type Json } from '../base/json.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
-import type { ApiOperation, ApiProfile, DeclaredRefusals } from '../contract/apiProfile.ts';
+import type { ApiOperation, ApiProfile, DeclaredRefusals, ResponsePattern } from '../contract/apiProfile.ts';
 import { errorKind } from '../contract/errors.ts';
-import { refusals, type Refusal } from '../contract/event.ts';
+import { refusals, type AssumedRefusal, type Refusal } from '../contract/event.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { encodeError, returnedFalse } from '../contract/operationError.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
-import { textOf, type AttemptOutcome } from './outcome.ts';
+import { successStatuses, textOf, type AttemptOutcome } from './outcome.ts';
 import { callsUserCode } from './profile.ts';
 import { matches, wholeBodyOf } from './responses.ts';
-import { shapeOf } from './responseShape.ts';
+import { hasBody, patternOf } from './responseShape.ts';
 
 type Answer = Extract<WireOutcome, { readonly kind: 'answer' }>;
 
@@ -32,6 +30,12 @@ export interface Attempt {
   readonly outcome: AttemptOutcome;
   /** The node has served this kind of action, so a 404 is not about the route. */
   readonly hasRoute: boolean;
+}
+
+/** A response which says that the action was not applied. It has no `refusal` if it says nothing about the state. */
+export interface Denial {
+  readonly refusal?: Refusal | undefined;
+  readonly assumed?: Omit<AssumedRefusal, 'otherwise'> | undefined;
 }
 
 /** What the probes of one kind of action have shown, by the shape of the response. Null: it is no refusal. */
@@ -55,114 +59,135 @@ const codes = {
   aborted: errorKind('txn-conflict').code,
 };
 
+/** Client errors that HTTP defines as being about the caller, the connection or the node, and not about the request's condition. */
+const unrelatedStatuses: ReadonlySet<number> = new Set([401, 403, 407, 408, 421, 425, 429]);
+
 /** Shared by all clients of a run. */
 export class RefusalReader {
-  private readonly profile: ApiProfile;
-  private readonly learnt = new Map<ActionKind, LearntShapes>();
-  private hasFaults = false;
+  readonly learnt = new Map<ActionKind, LearntShapes>();
+  protected readonly profile: ApiProfile;
   /** A cas from null has succeeded. Many stores cannot compare with a missing key, and Maelstrom's are sent 0. */
   private createsKeys = false;
-  /** The kinds of action of which some refusal is known. */
-  private readonly understood = new Set<ActionKind>();
-  /** For each kind of action, the first response that may be a refusal but was not counted. */
-  private readonly doubtful = new Map<ActionKind, string>();
+  /** By kind of action: a warning about the first response that may be a refusal, or null once some refusal has been seen. */
+  private readonly doubts = new Map<ActionKind, Phrase | null>();
 
   constructor(profile: ApiProfile) {
     this.profile = profile;
   }
 
-  learn(kind: ActionKind, shapes: LearntShapes): void {
-    this.learnt.set(kind, shapes);
-    if ([...shapes.values()].some((refusal) => refusal !== null)) this.understood.add(kind);
-  }
-
-  onFault(): void {
-    this.hasFaults = true;
-  }
-
-  /** Undefined unless the response is a refusal. */
-  read(attempt: Attempt): Refusal | undefined {
-    const { action, response, outcome } = attempt;
-    const allowed = meaningful[action.kind];
-    if (allowed === undefined) return undefined;
-    const refusal = this.meaningOf(attempt);
+  read(attempt: Attempt): Denial | undefined {
+    const { action, outcome } = attempt;
+    if (meaningful[action.kind] === undefined) return undefined;
+    const declared = this.declaredFor(attempt);
+    const found = declared ? { refusal: this.declaredMeaning(declared, attempt) } : this.meaningOf(attempt);
+    const { refusal, assumed } = found;
+    const isFalse = outcome.kind === 'ok' && outcome.result === false && action.kind !== 'call';
     if (refusal === undefined) {
       if (outcome.kind === 'ok' && outcome.result !== false && isCreation(action)) this.createsKeys = true;
-      if (this.isDoubtful(attempt))
-        this.doubtful.set(action.kind, quotationOf(this.profile, action, response));
-      return undefined;
+      if (declared === undefined) this.doubt(attempt);
+      return isFalse ? {} : undefined;
     }
-    this.understood.add(action.kind);
-    if (!allowed.includes(refusal) || (action.kind === 'transfer' && action.from === action.to))
-      return undefined;
-    return refusal === 'unmet' && isCreation(action) && !this.createsKeys ? undefined : refusal;
-  }
-
-  /** Whether a declared refusal or a `false` says that the action was not applied. It does so even if `read` does not count it. */
-  isDenied({ action, response, outcome }: Attempt): boolean {
-    if (meaningful[action.kind] === undefined || action.kind === 'call') return false;
-    const declared = this.profile.operations[action.kind]?.refusals;
-    if (declared !== undefined && declaredMeaning(declared, response) !== undefined) return true;
-    return outcome.kind === 'ok' && outcome.result === false;
+    this.doubts.set(action.kind, null);
+    if (this.isAboutState(action, refusal)) return found;
+    return isFalse || declared || assumed ? { assumed } : undefined;
   }
 
   /** Names each kind of action that seems to have been refused, but of whose refusals none could be checked. */
   get warnings(): readonly Phrase[] {
-    return [...this.doubtful]
-      .filter(([kind]) => !this.understood.has(kind))
-      .map(([kind, response]) =>
-        message('refusals-unchecked', { kind, response, hasAdapter: this.profile.isTranslated === true }),
-      );
+    return [...this.doubts.values()].filter((doubt) => doubt !== null);
   }
 
-  private meaningOf(attempt: Attempt): Refusal | undefined {
+  /** Undefined unless the response may be learnt as a refusal. */
+  shapeOf(attempt: Attempt): string | undefined {
     const { action, response, outcome } = attempt;
-    const operation = this.profile.operations[action.kind];
-    if (operation?.refusals !== undefined) return declaredMeaning(operation.refusals, response);
-    if (response.refusal !== undefined) return response.refusal;
-    if (outcome.kind === 'ok' && response.status < 300)
-      return outcome.result === false && action.kind !== 'call' ? 'unmet' : undefined;
-    // A user's `Rejected` arrives with code 22, whatever its reason.
-    if (callsUserCode(this.profile) || isClassified(operation, response)) return undefined;
-    const { code } = fieldsOf(response.body);
-    if (response.status >= 300 && code === codes.absent) return 'absent';
-    if (response.status >= 300 && code === codes.unmet) return 'unmet';
-    if (this.profile.isForeign === true) return this.learntMeaning(attempt);
-    // The reference models abort a transaction only if its condition is false. A lock, a transfer and a sale are such transactions.
-    const isOfModel = this.profile.isTranslated !== true;
-    return isOfModel && code === codes.aborted && action.kind !== 'cas' ? 'unmet' : undefined;
+    if (outcome.kind === 'ok' && response.status < 300) return undefined;
+    if (isClassified(this.profile.operations[action.kind], response)) return undefined;
+    if (action.kind === 'cas' && fieldsOf(response.body)['code'] === codes.aborted) return undefined;
+    const shape = this.generalised(attempt);
+    return shape === undefined ? undefined : JSON.stringify(shape);
   }
 
-  private learntMeaning({ action, response, outcome, hasRoute }: Attempt): Refusal | undefined {
-    const shapes = this.learnt.get(action.kind);
-    const learnt = shapes?.get(shapeOf(response));
-    if (shapes === undefined || learnt === null) return undefined;
-    const mayHaveApplied = outcome.kind === 'unclear' && response.status < 300;
-    if (learnt !== undefined) return mayHaveApplied && this.hasFaults ? undefined : learnt;
+  /** A node that has lost its peers may give a vague success status for anything, also for a request that was applied. */
+  protected generalised({ action, response, outcome }: Attempt): Json | undefined {
+    const { status } = response;
+    const isClientError = status >= 400 && status < 500 && !unrelatedStatuses.has(status);
+    return isClientError || (status < 300 && outcome.kind === 'noEffect')
+      ? patternOf(action, response)
+      : undefined;
+  }
+
+  protected declaredFor({ action }: Attempt): DeclaredRefusals | undefined {
+    return this.profile.operations[action.kind]?.refusals;
+  }
+
+  /** An adapter's statuses are made up, so a declaration can only choose among the refusals that it reports. */
+  protected declaredMeaning(declared: DeclaredRefusals, attempt: Attempt): Refusal | undefined {
+    const { response } = attempt;
+    const fits = (refusal: Refusal, { status = response.status }: ResponsePattern): boolean =>
+      callsUserCode(this.profile) ? this.meaningOf(attempt).refusal === refusal : status === response.status;
+    // "Not found" is the more specific of the two.
+    return (['absent', 'unmet'] as const).find((refusal) =>
+      [declared[refusal] ?? []]
+        .flat()
+        .some((pattern) => fits(refusal, pattern) && hasBody(response, pattern)),
+    );
+  }
+
+  protected learntMeaning(attempt: Attempt, shapes: LearntShapes): Refusal | undefined {
+    const { response, outcome, hasRoute } = attempt;
+    const learnt = shapes.get(this.shapeOf(attempt) ?? '');
+    if (learnt !== undefined) return learnt ?? undefined;
     const isNotFound = response.status === 404 && hasRoute && outcome.kind === 'noEffect' && outcome.decided;
     // A program that has shown its own "not found" means something else by any other.
-    const hasOwn = [...shapes.values()].includes('absent');
-    return isNotFound && !hasOwn && !this.hasFaults ? 'absent' : undefined;
+    return isNotFound && ![...shapes.values()].includes('absent') ? 'absent' : undefined;
   }
 
-  private isDoubtful({ action, response, outcome }: Attempt): boolean {
-    if (this.profile.isForeign !== true || this.doubtful.has(action.kind)) return false;
-    if (this.profile.operations[action.kind]?.refusals !== undefined) return false;
-    if (outcome.kind === 'ok') return response.status >= 300;
-    return outcome.kind === 'noEffect' && outcome.decided;
+  private meaningOf(attempt: Attempt): Denial {
+    const { action, response, outcome } = attempt;
+    const { code, error = null } = fieldsOf(response.body);
+    // The adapters of release 1.0.0 may return false for anything that had no effect.
+    if (this.profile.name === 'adapter' && error === returnedFalse(action.kind))
+      return { refusal: 'unmet', assumed: { refusal: 'unmet', response: { body: { error } } } };
+    if (response.refusal !== undefined) return { refusal: response.refusal };
+    if (outcome.kind === 'ok' && response.status < 300)
+      return outcome.result === false && action.kind !== 'call' ? { refusal: 'unmet' } : {};
+    // A user's `Rejected` arrives with code 22, whatever its reason.
+    if (callsUserCode(this.profile) || isClassified(this.profile.operations[action.kind], response))
+      return {};
+    if (response.status >= 300 && code === codes.absent) return { refusal: 'absent' };
+    if (response.status >= 300 && code === codes.unmet) return { refusal: 'unmet' };
+    const shapes = this.learnt.get(action.kind);
+    const refusal = shapes && this.learntMeaning(attempt, shapes);
+    if (refusal !== undefined)
+      return { refusal, assumed: { refusal, response: patternOf(action, response) } };
+    // The reference models abort a transaction only if its condition is false. A lock, a transfer and a sale are such transactions.
+    const isOfModel = this.profile.isForeign !== true && this.profile.isTranslated !== true;
+    return isOfModel && code === codes.aborted && action.kind !== 'cas' ? { refusal: 'unmet' } : {};
   }
-}
 
-/** Whether a response may be learnt as a refusal: no rule of the manifest classifies it, and it is neither a redirect nor a crash. */
-export function isLearnable(
-  profile: ApiProfile,
-  { action, response, outcome }: Omit<Attempt, 'hasRoute'>,
-): boolean {
-  const { status, body } = response;
-  if (outcome.kind === 'ok' && status < 300) return false;
-  if (isClassified(profile.operations[action.kind], response)) return false;
-  if (action.kind === 'cas' && fieldsOf(body)['code'] === codes.aborted) return false;
-  return status < 300 || (status >= 400 && status < 500 && status !== 421);
+  private isAboutState(action: Action, refusal: Refusal): boolean {
+    if (action.kind === 'transfer' && action.from === action.to) return false;
+    if (refusal === 'unmet' && isCreation(action) && !this.createsKeys) return false;
+    return meaningful[action.kind]!.includes(refusal);
+  }
+
+  private doubt({ action, response, outcome }: Attempt): void {
+    const { kind } = action;
+    if (this.profile.isForeign !== true || this.doubts.has(kind)) return;
+    const isSuccess = successStatuses.has(response.status);
+    const mayBeRefusal = {
+      ok: response.status >= 300,
+      unclear: isSuccess,
+      noEffect: 'decided' in outcome && outcome.decided,
+    };
+    if (!mayBeRefusal[outcome.kind]) return;
+    const facts = { kind, response: quotationOf(this.profile, action, response) };
+    const declaration = { [response.status === 404 ? 'absent' : 'unmet']: patternOf(action, response) };
+    const warning = callsUserCode(this.profile)
+      ? message('refusals-unchecked', { ...facts, hasAdapter: true })
+      : message('refusals-undeclared', { ...facts, line: `"refusals": ${JSON.stringify(declaration)}` });
+    this.doubts.set(kind, warning);
+  }
 }
 
 function isCreation(action: Action): boolean {
@@ -175,16 +200,6 @@ function isClassified(operation: ApiOperation | undefined, { status, body = null
   return (['fail', 'info'] as const).some(
     (type) => statuses?.[type]?.includes(status) === true || matches(body, answers?.[type]),
   );
-}
-
-function declaredMeaning(declared: DeclaredRefusals, response: Answer): Refusal | undefined {
-  const body: Json = wholeBodyOf(response);
-  // "Not found" is the more specific of the two.
-  return (['absent', 'unmet'] as const).find((refusal) => {
-    const pattern = declared[refusal];
-    if (pattern === undefined || (pattern.status ?? response.status) !== response.status) return false;
-    return matches(body, pattern.body ?? {});
-  });
 }
 
 /** `409 mismatch`, or with the whole body if it has no `error`. */

@@ -1,33 +1,47 @@
-/** The shape of a response: what stays the same when a program gives it for another key, value or node. */
-import { isObject, type Json } from '../base/json.ts';
+/** The shape of a response: what stays the same when a program gives it for another key, value or node. A manifest can declare it. */
+import type { Json } from '../base/json.ts';
+import type { Action } from '../contract/action.ts';
+import type { ResponsePattern } from '../contract/apiProfile.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
+import { at, keyOf } from './profile.ts';
 import { wholeBodyOf } from './responses.ts';
 
+type Answer = Extract<WireOutcome, { readonly kind: 'answer' }>;
+
 const words = /[\w-]+/g;
-/** Stands for a value that may differ between two responses of one shape. */
-const anyValue = '#';
+/** In a pattern's text, it stands for one word. */
+const anyWord = '{any}';
+/** A number, or Ordeal's name for an owner or a node. */
+const dataWord = /^[-cn]?\d+$/;
 /** A number in one of these fields says what happened. Any other is data. */
-const codeField = /code|status|err/i;
-/** Text in one of these fields is kept whole, since a code such as `E40001` may differ from another only in its digits. */
-const textCodeField = /code$/i;
+const codeField = /(code|status|err)[^.]*$/i;
 /** Deeper parts of a body are left out. */
 const depthMax = 4;
 
 /** Equal for `409 {"error": "k1 holds 5", "held": 5}` and `409 {"error": "k2 holds 17", "held": null}`. O(size of the body). */
-export function shapeOf(response: Extract<WireOutcome, { readonly kind: 'answer' }>): string {
-  return JSON.stringify([response.status, masked(wholeBodyOf(response), '', 0)]);
+export function patternOf(action: Action, response: Answer): ResponsePattern {
+  const masked = (text: string): string =>
+    text.replaceAll(words, (word) => (word === keyOf(action) || dataWord.test(word) ? anyWord : word));
+  function fieldsIn(value: Json, steps: readonly string[]): readonly (readonly [string, Json])[] {
+    const path = steps.join('.');
+    if (value === null || steps.length > depthMax) return [];
+    if (typeof value === 'object')
+      return Object.entries<Json>(value)
+        .filter(([name]) => name !== keyOf(action) && !name.includes('.'))
+        .flatMap(([name, inner]) => fieldsIn(inner, [...steps, name]));
+    const isData = masked(String(value)) === anyWord || typeof value === 'number';
+    if (isData) return codeField.test(path) ? [[path, value]] : [];
+    return [[path, typeof value === 'string' ? masked(value) : value]];
+  }
+  const fields = fieldsIn(wholeBodyOf(response), []).toSorted(([one], [other]) => (one < other ? -1 : 1));
+  return { status: response.status, body: Object.fromEntries(fields) };
 }
 
-function masked(value: Json, field: string, depth: number): Json {
-  if (typeof value === 'string') return textCodeField.test(field) ? value : maskedText(value);
-  if (typeof value === 'boolean' || (typeof value === 'number' && codeField.test(field))) return value;
-  if (typeof value === 'number' || value === null || depth === depthMax) return anyValue;
-  if (!isObject(value)) return value.map((element) => masked(element, field, depth + 1));
-  const names = Object.keys(value).sort();
-  return names.map((name) => [maskedText(name), masked(value[name] ?? null, name, depth + 1)]);
-}
-
-/** Ordeal's keys, values, owners and nodes all have a digit, and so do most times and ids. */
-function maskedText(text: string): string {
-  return text.replaceAll(words, (word) => (/\d/.test(word) ? anyValue : word));
+export function hasBody(response: Answer, { body = {} }: ResponsePattern): boolean {
+  return Object.entries(body).every(([path, expected]) => {
+    const found = at(wholeBodyOf(response), path);
+    if (typeof expected !== 'string' || typeof found !== 'string') return found === expected;
+    const parts = expected.split(anyWord).map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+    return new RegExp(`^${parts.join(words.source)}$`).test(found);
+  });
 }

@@ -31,12 +31,14 @@ export interface ApiOperation {
   readonly refusals?: DeclaredRefusals;
 }
 
-/** A response must have the `status`, and the values at the paths in `body`. */
+/** A response must have the `status`, and the values at the paths in `body`. In a text, `{any}` stands for one word. */
+export type ResponsePattern = {
+  readonly status?: number;
+  readonly body?: Readonly<Record<string, Json>>;
+};
+
 export type DeclaredRefusals = {
-  readonly [refusal in Refusal]?: {
-    readonly status?: number;
-    readonly body?: Readonly<Record<string, Json>>;
-  };
+  readonly [refusal in Refusal]?: ResponsePattern | readonly ResponsePattern[];
 };
 
 /** `nothing`: the operation succeeded and found no value. */

@@ -25,6 +25,15 @@ export function isRefusal(value: unknown): value is Refusal {
   return refusals.some((refusal) => refusal === value);
 }
 
+/** A response that a run took for a refusal, although nothing states that it is one. It cannot convict. */
+export interface AssumedRefusal {
+  readonly refusal: Refusal;
+  /** How a manifest would declare it. */
+  readonly response: { readonly status?: number; readonly body?: Readonly<Record<string, Json>> };
+  /** How the operation would have ended without the assumption. */
+  readonly otherwise: OpType;
+}
+
 /** The kind of anomaly in which a refusal cannot have been true. */
 export const wrongRefusalKind = 'wrong-refusal';
 
@@ -49,6 +58,8 @@ export interface Op {
   readonly error?: string;
   /** Set on a `fail` that observed the state, or on a sale that returned false for that reason. `error` quotes the response. */
   readonly refusal?: Refusal;
+  /** Set if `type` or `refusal` rests on an assumption. */
+  readonly assumed?: AssumedRefusal;
   /** The node contacted: the first one in an invocation, the last one in a completion. */
   readonly node?: NodeId;
 }

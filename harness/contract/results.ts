@@ -137,6 +137,7 @@ export interface InternalFailure extends Coded {
  * - `no-failover`: it did not arise, because the program never replaced its leader.
  * - `no-restart`: a node could not be started again, or could not join again.
  * - `unread-replies`: replies that could not be read resemble served ones, and as such would show a violation.
+ * - `assumed`: the history shows a violation, but only under an assumption that nothing states. It is then the first gap.
  * - `no-end`: the simulator gave the run up, or no seed of a campaign ended.
  * - `disturbed`: a disturbance may explain what the run showed. It is then the only gap.
  */
@@ -151,6 +152,7 @@ export type GapCode =
   | 'no-failover'
   | 'no-restart'
   | 'unread-replies'
+  | 'assumed'
   | 'no-end'
   | 'disturbed';
 
@@ -176,6 +178,15 @@ export interface Gap extends Coded {
   readonly error?: string;
   /** How that node exited or failed to start. */
   readonly failure?: ProcessFailure;
+  /** What to add to the manifest if the assumption is right. */
+  readonly toState?: readonly Addition[];
+}
+
+/** A line to paste into submission.json. */
+export interface Addition {
+  /** The path of the object that gets it, such as `api.operations.cas`. Empty for the top level. */
+  readonly place: string;
+  readonly line: string;
 }
 
 /** The counts of one witness. */

@@ -100,6 +100,8 @@ const since = {
 
   /** Virtual time passes sooner in a long Python `while` loop, which may count while it waits (guests/python/ordeal_guest/preemption.py). */
   'hastened-loops': 4,
+  /** A refusal is learnt from fewer statuses and by a narrower shape, and counts under faults too (run/earlierRefusals.ts). */
+  'narrow-refusals': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -13,7 +13,7 @@ import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Json } from '../base/json.ts';
 import type { Generator, GeneratorContext, Invocation } from './generator.ts';
-import type { Op, Refusal } from '../contract/event.ts';
+import type { AssumedRefusal, Op, Refusal } from '../contract/event.ts';
 
 export interface InterpreterOptions {
   readonly generator: Generator;
@@ -47,7 +47,8 @@ export interface Completion {
   /** The value to record: the result for `ok`; otherwise usually the invocation's value. */
   readonly value: Json;
   readonly error?: string;
-  readonly refusal?: Refusal;
+  readonly refusal?: Refusal | undefined;
+  readonly assumed?: AssumedRefusal | undefined;
   /** The node that received the last attempt. */
   readonly node?: NodeId;
   /** Retires the process, whatever the operation's outcome. */
@@ -158,6 +159,7 @@ export class Interpreter {
       value: completion.value,
       error: completion.error,
       refusal: completion.refusal,
+      assumed: completion.assumed,
       node: completion.node,
     });
     this.open[thread] = undefined;
@@ -233,9 +235,10 @@ export class Interpreter {
     readonly value: Json;
     readonly error?: string | undefined;
     readonly refusal?: Refusal | undefined;
+    readonly assumed?: AssumedRefusal | undefined;
     readonly node?: NodeId | undefined;
   }): Op {
-    const { process, type, f, key, value, error, refusal, node } = event;
+    const { process, type, f, key, value, error, refusal, assumed, node } = event;
     const [index, timeNs] = [this.nextIndex++, this.lastTimeNs];
     const op: { -readonly [name in keyof Op]: Op[name] } =
       key === undefined
@@ -243,6 +246,7 @@ export class Interpreter {
         : { index, timeNs, process, type, f, key, value };
     if (error !== undefined) op.error = error;
     if (refusal !== undefined) op.refusal = refusal;
+    if (assumed !== undefined) op.assumed = assumed;
     if (node !== undefined) op.node = node;
     return op;
   }

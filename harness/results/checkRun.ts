@@ -23,6 +23,7 @@ import { withCodedAnomalies } from '../verdict/codedAnomalies.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import { inconclusive, type CheckPlan } from '../verdict/checkPlan.ts';
 import { runChecks, unknownReasons, type CheckOutcome, type Effort } from '../verdict/runChecks.ts';
+import { checkStated } from './assumptions.ts';
 import { gaveUpWarnings } from './checked.ts';
 import { claimCheckers, type ClaimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
@@ -44,7 +45,6 @@ import { metricsOf, isUnchanged } from './headlines.ts';
 import { hiddenViolationGap } from './hiddenViolation.ts';
 import { untestedIn } from './untested.ts';
 import { settlingWriteOrder } from './openWriteOrder.ts';
-import { withOptOuts } from './refusalAdvice.ts';
 import { quietErrorWarnings } from './quietErrors.ts';
 import { reproLine, type ModelDefaults } from './repro.ts';
 import { roamingWarnings } from '../run/sessions.ts';
@@ -112,14 +112,18 @@ function outcomeOf(
   { history, spec, plan: asked }: Question,
   events: readonly FaultEvent[],
 ): { readonly plan: PlanWithEvidence; readonly outcome: CheckOutcome } {
-  const { config, budget, isBrief = false, depth = isBrief ? briefDepth : fullDepth } = input;
+  const { budget, isBrief = false, depth = isBrief ? briefDepth : fullDepth } = input;
   const { disturbances } = input;
   const evidenced = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
   const required =
     disturbances === undefined ? evidenced : doubtingPlan(evidenced, spec, { ...input, disturbances });
-  const { plan, outcome } = checkDoubtingReplies(input, history, required, { ...depth, budget });
-  const found = withoutHiddenConvergence(outcome, events, input);
-  return { plan, outcome: { ...found, checkers: withOptOuts(found.checkers, { history, config, isBrief }) } };
+  const check = (checked: History): CheckOutcome =>
+    withoutHiddenConvergence(
+      checkDoubtingReplies(input, checked, required, { ...depth, budget }),
+      events,
+      input,
+    );
+  return { plan: required, outcome: checkStated(history, check, input.config.submission?.manifest) };
 }
 
 export function judgeHistory(input: CheckRunInput): Judgement {
@@ -208,18 +212,17 @@ function without(gaveUp: readonly string[], instead: ClaimCheckers['instead']): 
 function checkDoubtingReplies(
   input: CheckRunInput,
   history: History,
-  plan: PlanWithEvidence,
+  plan: CheckPlan,
   effort: Effort,
-): { readonly plan: PlanWithEvidence; readonly outcome: CheckOutcome } {
+): CheckOutcome {
   const outcome = runChecks(history, plan, effort);
-  if (outcome.valid !== true) return { plan, outcome };
+  if (outcome.valid !== true) return outcome;
   const gap = hiddenViolationGap(input.history, input.observed?.replyPatterns, (ops) => {
     const presumed = History.of(ops).readAs(history.reading);
     return runChecks(presumed, plan, { ...briefDepth, budget: effort.budget }).valid === true;
   });
-  if (gap === undefined) return { plan, outcome };
-  const doubting = { ...inconclusive(plan, phraseOf(gap, gap.text)), gaps: [gap], ledger: plan.ledger };
-  return { plan: doubting, outcome: runChecks(history, doubting, effort) };
+  if (gap === undefined) return outcome;
+  return runChecks(history, { ...inconclusive(plan, phraseOf(gap, gap.text)), gaps: [gap] }, effort);
 }
 
 function warningsOfChecks(

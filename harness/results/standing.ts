@@ -34,6 +34,7 @@ const standingOfCode: Readonly<Record<GapCode, Standing>> = {
   'no-situation': 'undecided',
   'no-failover': 'stuck',
   'unread-replies': 'undecided',
+  assumed: 'undecided',
   disturbed: 'undecided',
 };
 
@@ -58,6 +59,11 @@ export function standingOf({ valid, problem, gaps = [] }: Results): Standing {
 /** Whether a disturbance left the run without a verdict, so that it is worth repeating. */
 export function isVoided({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
   return gaps.some(({ code }) => code === 'disturbed');
+}
+
+/** Whether the run would be a violation if an assumption were stated (assumptions.ts). */
+export function isAssumed({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
+  return gaps.some(({ code }) => code === 'assumed');
 }
 
 /** The checkers that decide the verdict, by name. The others measure, or check levels that nobody claimed. */

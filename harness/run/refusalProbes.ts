@@ -7,12 +7,12 @@
 import type { NodeId } from '../base/ids.ts';
 import { attemptOutcome } from '../client/outcome.ts';
 import { serviceOf, toWire } from '../client/profile.ts';
-import { isLearnable, type LearntShapes, type RefusalReader } from '../client/refusals.ts';
-import { shapeOf } from '../client/responseShape.ts';
+import type { LearntShapes, RefusalReader } from '../client/refusals.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Refusal } from '../contract/event.ts';
 import type { Exchanges } from '../contract/runtime.ts';
+import { afterCatchingUp, EarlierReader } from './earlierRefusals.ts';
 import { questionsByKind, type Question, type Questions } from './refusalQuestions.ts';
 
 export interface RefusalProbesOptions {
@@ -26,13 +26,11 @@ export interface RefusalProbesOptions {
 /** How one request ended. `shape` is set if the response could be a refusal. */
 interface Reply {
   readonly isOk: boolean;
-  readonly shape?: string;
+  readonly shape?: string | undefined;
 }
 
 /** Some clients take a key for the number in it, which must not be that of a workload's key. */
 const firstKey = 990_000;
-/** The pauses that a replica gets to catch up, before its refusal of a request that must succeed is held against the shape. */
-const pausesMax = 20;
 /** The serving nodes that are asked what must be refused. A node that forwards may wrap the response. */
 const refusersMax = 3;
 /** Requests that are sent at once, to provoke an abort. */
@@ -40,10 +38,14 @@ const burst = 3;
 
 export class RefusalProbes {
   private readonly options: RefusalProbesOptions;
+  private readonly isEarlier: boolean;
   private keys = 0;
+  /** Whether a pause follows each preparation. */
+  private isPatient = false;
 
   constructor(options: RefusalProbesOptions) {
     this.options = options;
+    this.isEarlier = options.reader instanceof EarlierReader;
   }
 
   /** `writer` has accepted a write. A kind whose probes are cut short stays unknown to the reader. */
@@ -52,8 +54,10 @@ export class RefusalProbes {
     const service = serviceOf(profile);
     for (const kind of kinds) {
       const questions = questionsByKind[kind];
-      const isDeclared = profile.operations[kind]?.refusals !== undefined;
-      if (questions !== undefined && service.hasKeys(kind) && !isDeclared)
+      const declared = profile.operations[kind]?.refusals;
+      // Declared refusals are probed too, so that stating an assumption leaves a seed its run.
+      const isSkipped = declared !== undefined && (this.isEarlier || Object.keys(declared).length === 0);
+      if (questions !== undefined && service.hasKeys(kind) && !isSkipped)
         yield* this.learn(kind, questions, writer);
     }
   }
@@ -72,12 +76,17 @@ export class RefusalProbes {
     if (serving.length === 0) return;
 
     const shapes: Map<string, Refusal | null> = yield* this.refusalsAt(serving, questions, writer);
+    const refused = [...shapes.keys()];
     for (const { node, action, shape } of declined) {
-      const last = yield* this.afterCatchingUp(node, action, shape, shapes);
+      const last = yield* this.lastShape(node, action, shape, shapes);
       if (last !== undefined) shapes.set(last, null);
     }
     for (const shape of yield* this.abortsAt(writer, questions, shapes)) shapes.set(shape, null);
-    reader.learn(kind, shapes);
+    reader.learnt.set(kind, shapes);
+    // One response has had both meanings. A replica may have lagged, or the key may still have been locked.
+    if (this.isPatient || this.isEarlier || refused.every((shape) => shapes.get(shape))) return;
+    this.isPatient = true;
+    yield* this.learn(kind, questions, writer);
   }
 
   /** The responses to what must be refused. A shape says that the key is absent only if it is known not to be given otherwise. */
@@ -114,22 +123,13 @@ export class RefusalProbes {
     return shapes;
   }
 
-  /**
-   * Repeats a request that must succeed while it gets what looks like a refusal, and returns the last shape, if any. A node that
-   * refuses from a lagging copy is wrong, and must not discredit the shape.
-   */
-  private *afterCatchingUp(
+  private *lastShape(
     node: NodeId,
     action: Action,
     first: string | undefined,
     shapes: LearntShapes,
   ): Exchanges<string | undefined> {
-    let last = first;
-    for (let pauses = 0; pauses < pausesMax && last !== undefined && shapes.get(last); pauses++) {
-      yield null;
-      last = (yield* this.ask(node, action)).shape;
-    }
-    return last;
+    return this.isEarlier ? yield* afterCatchingUp(first, shapes, () => this.ask(node, action)) : first;
   }
 
   /** The responses to requests that must all succeed, and may be sent at once. They also show a node that has stopped serving. */
@@ -140,9 +140,8 @@ export class RefusalProbes {
   ): Exchanges<readonly string[]> {
     const action = yield* this.prepare(granted, writer);
     if (action === undefined) return [];
-    // A writer that forwards may lag too.
     const { shape: first } = yield* this.ask(writer, action);
-    const last = yield* this.afterCatchingUp(writer, action, first, shapes);
+    const last = yield* this.lastShape(writer, action, first, shapes);
     if (last !== undefined) return [last];
     const replies = granted.isRepeatable === true ? yield* this.askAtOnce(writer, action, burst) : [];
     return replies.flatMap(({ shape }) => shape ?? []);
@@ -155,6 +154,7 @@ export class RefusalProbes {
       const isSupported = this.options.profile.operations[action.kind] !== undefined;
       if (!isSupported || !(yield* this.ask(writer, action)).isOk) return undefined;
     }
+    if (this.isPatient) yield null;
     return actions.at(-1);
   }
 
@@ -164,15 +164,14 @@ export class RefusalProbes {
   }
 
   private *askAtOnce(node: NodeId, action: Action, count: number): Exchanges<readonly Reply[]> {
-    const { profile } = this.options;
+    const { profile, reader } = this.options;
     const request = toWire(profile, action);
     const responses = yield Array.from({ length: count }, () => ({ node, request }));
     return responses.map((response): Reply => {
       if (response.kind !== 'answer') return { isOk: false };
       const outcome = attemptOutcome(profile, action, response);
-      if (isLearnable(profile, { action, response, outcome }))
-        return { isOk: false, shape: shapeOf(response) };
-      return { isOk: outcome.kind === 'ok' && outcome.result !== false };
+      const shape = reader.shapeOf({ action, response, outcome, hasRoute: false });
+      return { isOk: shape === undefined && outcome.kind === 'ok' && outcome.result !== false, shape };
     });
   }
 }

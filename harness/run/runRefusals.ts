@@ -4,13 +4,13 @@ import { RefusalReader } from '../client/refusals.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
-import { decodeFaultEvent } from '../contract/faultEvent.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import { applies } from '../contract/revisions.ts';
 import type { FirstWrite } from '../contract/runtime.ts';
 import { openingMsOf } from '../faults/schedule.ts';
 import { specOfWorkload } from '../generator/workload.ts';
 import { implies } from '../verdict/levels.ts';
+import { EarlierReader } from './earlierRefusals.ts';
 import { RefusalProbes } from './refusalProbes.ts';
 import { checkedLevels, type RunnerOptions } from './runnerOptions.ts';
 
@@ -27,7 +27,8 @@ export class RunRefusals {
     const { config, profile, revision } = options;
     const levels = checkedLevels(options);
     this.options = options;
-    this.reader = applies('observed-refusals', revision) ? new RefusalReader(profile) : undefined;
+    const Reader = applies('narrow-refusals', revision) ? RefusalReader : EarlierReader;
+    this.reader = applies('observed-refusals', revision) ? new Reader(profile) : undefined;
     this.isProbed = config.test === undefined && levels.some((level) => implies(level, 'linearizable'));
   }
 
@@ -46,9 +47,7 @@ export class RunRefusals {
   }
 
   observe(op: Op): void {
-    if (op.process !== 'nemesis') return;
-    const { kind } = decodeFaultEvent(op);
-    if (kind === 'start' || kind === 'node-exited') this.reader?.onFault();
+    if (this.reader instanceof EarlierReader) this.reader.observe(op);
   }
 
   get caveats(): readonly Phrase[] {

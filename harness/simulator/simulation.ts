@@ -132,7 +132,7 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
     this.cluster = createCluster(this);
     this.cluster.network.watcher = this.feed;
     this.driver = new SimDriver(run, this.cluster, this.scheduler, (op) => {
-      if (isUnmonitored !== true) this.hash.value(op, 4);
+      if (isUnmonitored !== true) this.hash.value(op.assumed === undefined ? op : unmarked(op), 4);
     });
     this.driver.trace = trace;
     trace?.attach(this.scheduler, this.driver);
@@ -228,6 +228,11 @@ function viewOf(model: NodeModel, node: NodeId, status: unknown): NodeView {
     commit: commitField === undefined ? undefined : (status as Record<string, number>)[commitField],
     describe: () => model.describe?.status(status) ?? JSON.stringify(status),
   };
+}
+
+/** A run is the same whether its refusals are assumed or stated, and so is its hash. */
+function unmarked({ assumed: _, ...op }: Op): Op {
+  return op;
 }
 
 /** Counts and hashes the steps of protocol cores, and checks their invariants. */

@@ -14,6 +14,7 @@ import { storedJson, storedPath } from './storedFile.ts';
 /** The content of recorded.json. */
 interface RecordedFile extends Omit<Recorded, 'history'> {
   readonly events: number;
+  readonly marksAssumed?: true;
 }
 
 /** The schema selects what is stored. A field of `Recorded` that recorded.schema.json lacks is a type error here. */
@@ -23,7 +24,12 @@ const storedFields: Readonly<Record<keyof RecordedFile, object>> = schemas.recor
 export function writeRecorded(folder: string, recorded: Recorded): void {
   const { history, sampled } = recorded;
   // The states have a file of their own.
-  const all = { ...recorded, events: history.length, sampled: sampled && { ...sampled, states: undefined } };
+  const all = {
+    ...recorded,
+    events: history.length,
+    marksAssumed: true,
+    sampled: sampled && { ...sampled, states: undefined },
+  };
   const fields = Object.entries(all).filter(([name]) => Object.hasOwn(storedFields, name));
   writeAtomically(runPaths(folder).recorded, `${JSON.stringify(Object.fromEntries(fields), null, 2)}\n`);
 }
@@ -35,9 +41,16 @@ export function readRecorded(folder: string, history: readonly Op[]): Recorded {
   const stored = storedJson(file, 'recorded') as RecordedFile | undefined;
   if (stored === undefined)
     return { ...fromResults(folder, history), abandoned: unreadable(file), warnings: [] };
-  const { events, ...facts } = stored;
+  const { events, marksAssumed: _, ...facts } = stored;
   if (history.length < events) return { ...facts, history, abandoned: message('check.history-cut-short') };
   return { ...facts, history };
+}
+
+/** Whether the run is known to have marked the refusals that it only assumed. */
+export function marksAssumed(folder: string): boolean {
+  const { recorded: file } = runPaths(folder);
+  if (storedPath(file) === undefined) return false;
+  return (storedJson(file, 'recorded') as RecordedFile | undefined)?.marksAssumed === true;
 }
 
 /** If the folder has no record: a gap in its results, which may rest on what only the record showed. */

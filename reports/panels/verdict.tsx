@@ -21,7 +21,7 @@ import type { FactProps } from './fact.tsx';
 import { Challenge } from './traffic.tsx';
 import { verdictWord, VerdictIcon, validityClass } from './validity.tsx';
 import { verdictFacts } from './runFacts.ts';
-import { ProblemText } from './problem.tsx';
+import { assumedViolation, ProblemText } from './problem.tsx';
 
 /** A pass says what this many of its guarantees mean. The panel of checks has all. */
 const levelsMax = 3;
@@ -159,6 +159,8 @@ function leadOf({ results, language = 'en' }: HistoryView): string {
     return `${visible(results.internalFailure.explanation.split('\n', 1)[0]!, 600)}.`;
   if (results.internalFailure)
     return visible(results.internalFailure.explanation.replaceAll(/\n\s*/g, ' '), 600);
+  const assumed = assumedViolation(results);
+  if (assumed !== undefined) return visible(assumed.split('\n', 1)[0]!, 600);
   const [gap] = results.valid === 'unknown' ? (results.gaps ?? []) : [];
   const reasons = results.reasons
     .filter((reason) => reason !== gap?.text)

@@ -5,7 +5,7 @@ import type { Recorded } from '../../contract/recorded.ts';
 import type { Gap, Results } from '../../contract/results.ts';
 import { lacksService } from '../../results/evidence/service.ts';
 import type { RunOutcome } from '../../results/manyRuns.ts';
-import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
+import { decidingVerdicts, isAssumed, standingOf, standingOfGap } from '../../results/standing.ts';
 
 interface Circumstances {
   /** Some fault took effect. */
@@ -21,7 +21,8 @@ export function outcomeOfRun(
 ): RunOutcome {
   const { gaps = [], ledger = {} } = results;
   const standing = standingOf(results);
-  if ((standing === 'vacuous' || standing === 'undecided') && hasRunOut(results)) return 'undecided';
+  if ((standing === 'vacuous' || standing === 'undecided') && (isAssumed(results) || hasRunOut(results)))
+    return 'undecided';
   switch (standing) {
     case 'held':
       return 'passed';

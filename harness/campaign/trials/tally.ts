@@ -62,7 +62,7 @@ export interface Summary extends Coded {
   readonly neverRan?: readonly NeverRan[];
   /** The evidence that is missing for a pass. */
   readonly gaps: readonly Gap[];
-  /** The first seed with an unknown verdict, and the reason; null if there is none. */
+  /** The first seed with an unknown verdict, and the reason; null if there is none. One that may be a violation comes first. */
   readonly firstUnknown: {
     readonly seed: number;
     readonly profile?: string;
@@ -86,6 +86,7 @@ export class Tally {
   private checked: Checked | undefined;
   private totals = noRuns;
   private firstUnknown: Trial | undefined;
+  private firstAssumed: Trial | undefined;
   private firstVacuous: Trial | undefined;
   private firstMeasured: Trial | undefined;
   private firstMiss: Trial | undefined;
@@ -111,6 +112,7 @@ export class Tally {
     this.virtualMs += trial.virtualMs ?? 0;
     if (trial.outcome === 'failed') this.failures.push(trial);
     if (isUnknown(trial.outcome)) this.firstUnknown = earlierOf(this.firstUnknown, trial);
+    if (trial.isAssumed) this.firstAssumed = earlierOf(this.firstAssumed, trial);
     if (isVacuous(trial.outcome)) this.firstVacuous = earlierOf(this.firstVacuous, trial);
     if (trial.traffic) this.firstMeasured = earlierOf(this.firstMeasured, trial);
     if (trial.traffic && isMiss(trial.traffic)) this.firstMiss = earlierOf(this.firstMiss, trial);
@@ -136,7 +138,8 @@ export class Tally {
 
   summary(): Summary {
     const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
-    const { totals, firstUnknown: first } = this;
+    const { totals } = this;
+    const first = this.firstAssumed ?? this.firstUnknown;
     const { valid, gaps } = verdictOfRuns(totals);
     const neverRan = this.failures.length === 0 ? this.statements.neverRan() : [];
     const traffic = seedTrafficOf(this.firstMiss ?? this.firstMeasured);

@@ -39,7 +39,7 @@ import type { Recorded } from '../../contract/recorded.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
 import { isVacuous, type RunOutcome } from '../../results/manyRuns.ts';
-import { decidingVerdicts, standingOf } from '../../results/standing.ts';
+import { decidingVerdicts, isAssumed, standingOf } from '../../results/standing.ts';
 
 export type StallShape = 'no-write' | 'left-behind';
 
@@ -85,6 +85,8 @@ export interface Trial extends Coded {
   readonly whyVacuous?: string;
   /** The run was stopped early, for the reason in `unknown`. */
   readonly isAbandoned?: true;
+  /** The reason in `unknown` is a violation that rests on an assumption. */
+  readonly isAssumed?: true;
   /** The reason in `unknown` is a stall that was not waited out. */
   readonly seemsStalled?: true;
   readonly suspicion?: Suspicion;
@@ -236,6 +238,7 @@ function findingOf(outcome: RunOutcome, results: Results, simulated: Simulated):
   const reasons = phrasesOf(results, results.reasons);
   if (isVacuous(outcome)) return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
   if (standingOf(results) === 'abandoned') return withCoded({ unknown: reasons[0]!, isAbandoned: true });
+  if (isAssumed(results)) return withCoded({ unknown: joined(reasons, '\n'), isAssumed: true });
   return withCoded({ unknown: joined(reasons, '; ') });
 }
 

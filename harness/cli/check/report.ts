@@ -117,8 +117,8 @@ function reasonsOf(
   });
   verdicts.sort((one, other) => sortRank(one.verdict) - sortRank(other.verdict));
   for (const { name, verdict } of verdicts) {
-    // The explanation of a run replaces the checkers' proofs.
-    const isExplained = explanation.length > 0 && verdict.valid === false;
+    // The explanation of a run replaces the checkers' proofs, and so does the reason why one is in doubt.
+    const isExplained = explanation.length > 0 || verdict.valid === 'unknown';
     if (
       name === 'mutual-exclusion' &&
       verdict.valid === true &&
@@ -216,7 +216,7 @@ function describeVerdict(name: string, verdict: Verdict, context: Context): stri
   const shown = fresh.slice(0, shownMax);
   const more = fresh.length - shown.length;
   return [
-    `  ${name} ${words.verdicts[`${valid}`]}${reason === undefined ? '' : `: ${reason}`}`,
+    `  ${name} ${words.verdicts[`${valid}`]}${reason === undefined ? '' : `: ${reason.replaceAll('\n', '\n    ')}`}`,
     ...shown.flatMap((anomaly) => describeAnomaly(anomaly, verdict, context)),
     ...(more > 0 ? [`    ${words.moreAnomalies(more)}`] : []),
   ];

@@ -16,7 +16,7 @@ export type ListVerdict =
       readonly why: Phrase;
       /** The index of a run that shows why. */
       readonly at?: number;
-      /** The program fell short in a way that the simulator might have caused. One real run can confirm that, but not refute it. */
+      /** The program fell short in a way that the simulator or an assumption might have caused. One real run can confirm that, but not refute it. */
       readonly isSuspect?: true;
     };
 
@@ -35,7 +35,9 @@ export function verdictOfList(findings: readonly Finding[]): ListVerdict {
   const crashed = findings.findIndex(
     ({ trial, cutShort }) => trial.outcome === 'failed' && cutShort !== undefined,
   );
-  const share = crashed >= 0 || isGivenUp(findings) ? 0 : setAsideShare;
+  // A seed that may be a violation is never set aside.
+  const assumed = findings.findIndex(({ trial }) => trial.isAssumed === true);
+  const share = crashed >= 0 || assumed >= 0 || isGivenUp(findings) ? 0 : setAsideShare;
   const { valid, hasStoppedServing, hasTooManyUnknown, gaps } = verdictOfRuns(totalsOf(runs), share);
   if (valid === true) return { kind: 'held' };
   if (valid === false) return { kind: 'failed', at: runs.findIndex(({ outcome }) => outcome === 'failed') };
@@ -45,6 +47,7 @@ export function verdictOfList(findings: readonly Finding[]): ListVerdict {
     return hasWorked ? { kind: 'failed', at } : { ...undecidedBy(findings, at), isSuspect: true };
   }
   if (crashed >= 0) return { ...undecidedBy(findings, crashed), isSuspect: true };
+  if (assumed >= 0) return { ...undecidedBy(findings, assumed), isSuspect: true };
   const unknown = runs.findIndex(({ outcome }) => isUnknown(outcome));
   if (hasTooManyUnknown) return undecidedBy(findings, unknown);
   const gap = gaps[0]!;
@@ -58,7 +61,7 @@ export function verdictOfTest(finding: Finding): ListVerdict {
   const { outcome } = finding;
   if (outcome === 'held') return { kind: 'held' };
   if (outcome === 'violated' || outcome === 'vacuous') return { kind: 'failed', at: 0 };
-  return undecidedBy([finding], 0);
+  return { ...undecidedBy([finding], 0), ...(finding.trial.isAssumed && { isSuspect: true }) };
 }
 
 /** A crash or an endless loop fails `sim`. It costs points only once real processes have confirmed it. */

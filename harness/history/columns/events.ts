@@ -1,6 +1,6 @@
 /** The event columns of a history, and the options for interpreting responses. */
 import type { Json } from '../../base/json.ts';
-import type { OpType, Refusal } from '../../contract/event.ts';
+import type { AssumedRefusal, OpType, Refusal } from '../../contract/event.ts';
 import type { Errors } from './errors.ts';
 import type { Names, Values } from './interner.ts';
 import type { Processes } from './processes.ts';
@@ -75,6 +75,8 @@ export interface Events {
   readonly errors: Errors;
   /** By event. Absent if there are none. */
   readonly refusals?: ReadonlyMap<number, Refusal>;
+  /** By event. Absent if there are none. */
+  readonly assumed?: ReadonlyMap<number, AssumedRefusal>;
   /** The events marked `:final? true`: reads made after the system had time to converge. */
   readonly finalReads?: ReadonlySet<number>;
   /** For a history that was split from Kafka transactions, the part that each client event belongs to. */

@@ -9,6 +9,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import {
   findingEvents,
+  type AssumedRefusal,
   type Op,
   type OpList,
   type Operation,
@@ -80,6 +81,7 @@ export class History {
     if (!(index >= 0 && index < this.length)) throw new RangeError(`the history has no event ${index}`);
     const error = this.events.errors.of(index);
     const refusal = this.events.refusals?.get(index);
+    const assumed = this.events.assumed?.get(index);
     const keyId = key[index] ?? noName;
     const nodeId = node[index] ?? noName;
     const processName = this.events.clientNames?.get(process[index] ?? 0);
@@ -94,6 +96,7 @@ export class History {
       value: values.get(value[index] ?? 0),
       ...(error === undefined ? {} : { error }),
       ...(refusal === undefined ? {} : { refusal }),
+      ...(assumed === undefined ? {} : { assumed }),
       ...(nodeId === noName ? {} : { node: nodeNames.get(nodeId) as NodeId }),
     };
   }
@@ -191,6 +194,7 @@ export class HistoryBuilder {
   readonly processes = new Processes();
   readonly errors = new Errors();
   readonly refusals = new Map<number, Refusal>();
+  private readonly assumed = new Map<number, AssumedRefusal>();
   private readonly clientNames = new Map<number, string>();
   private readonly columns: EventColumns;
   /** For each key id, the number of events in which the key was not a string. */
@@ -210,6 +214,7 @@ export class HistoryBuilder {
     const value = this.values.idOf(op.value);
     if (op.error !== undefined) this.errors.add(this.length, this.errors.texts.idOf(op.error));
     if (op.refusal !== undefined) this.refusals.set(this.length, op.refusal);
+    if (op.assumed !== undefined) this.assumed.set(this.length, op.assumed);
     if (op.processName !== undefined) this.nameProcess(op.process, op.processName);
     this.appendIds(
       opTypes.indexOf(op.type),
@@ -265,6 +270,7 @@ export class HistoryBuilder {
         ...(clientNames.size > 0 && { clientNames }),
         errors,
         ...(refusals.size > 0 && { refusals }),
+        ...(this.assumed.size > 0 && { assumed: this.assumed }),
         ...(twoKeys !== undefined && { twoKeys }),
       },
       reading,

@@ -4,7 +4,7 @@
  * ended while other operations end then too: some order must be chosen, and `isOrderChosen` is set. The loose mode
  * continues such a process as a new one instead, and so implies no order that the times do not prove.
  */
-import type { Refusal } from '../../contract/event.ts';
+import type { AssumedRefusal, Refusal } from '../../contract/event.ts';
 import { freeProcesses } from './retiredProcesses.ts';
 import { Errors } from '../columns/errors.ts';
 import { invokeType, nemesisProcess, okType, type Events } from '../columns/events.ts';
@@ -105,9 +105,11 @@ function claimsOrder(
 export function reordered(events: Events, order: Int32Array): Events {
   const errors = new Errors();
   const refusals = new Map<number, Refusal>();
+  const assumed = new Map<number, AssumedRefusal>();
   for (const [index, before] of order.entries()) {
     const refusal = events.refusals?.get(before);
     if (refusal !== undefined) refusals.set(index, refusal);
+    if (events.assumed?.has(before)) assumed.set(index, events.assumed.get(before)!);
     const text = events.errors.of(before);
     if (text !== undefined) errors.add(index, errors.texts.idOf(text));
   }
@@ -120,6 +122,7 @@ export function reordered(events: Events, order: Int32Array): Events {
     ...(logParts && { logParts: Array.from(order, (from) => logParts[from]) }),
     errors,
     ...(refusals.size > 0 && { refusals }),
+    ...(assumed.size > 0 && { assumed }),
     type: Uint8Array.from(order, (from) => events.type[from] ?? 0),
     process: Int32Array.from(order, (from) => events.process[from] ?? 0),
     f: Int32Array.from(order, (from) => events.f[from] ?? 0),

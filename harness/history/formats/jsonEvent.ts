@@ -76,7 +76,7 @@ function failureField(event: JsonObject): string | undefined {
 /** Normalizes the recognized fields to the schema's form. Non-objects are returned unchanged. */
 export function normalizeEvent(found: unknown, position: number): unknown {
   if (!isObject(found)) return found;
-  const { index, timeNs, time, process, type, f, error, refusal, node } = found;
+  const { index, timeNs, time, process, type, f, error, refusal, assumed, node } = found;
   const fieldFor = (...roles: readonly Role[]): Json => {
     const columns = rolesIn(found);
     const name = roles.map((role) => columns[role]).find((one) => one !== undefined);
@@ -99,6 +99,7 @@ export function normalizeEvent(found: unknown, position: number): unknown {
     value: swapped ?? (typeof f === 'string' ? wholeValue(f, value, found) : value),
     ...(error === undefined || error === null ? {} : { error: textOf(error) }),
     ...(isRefusal(refusal) && { refusal }),
+    ...(isObject(assumed) && 'otherwise' in assumed && { assumed }),
     ...(node === undefined || node === null ? {} : { node: textOf(node) }),
   };
 }
@@ -120,6 +121,7 @@ const fieldNames = [
   'value',
   'error',
   'refusal',
+  'assumed',
   'node',
 ] as const;
 const eventFields: ReadonlySet<string> = new Set(fieldNames);
@@ -135,7 +137,8 @@ export interface Layout extends Positions {
 /** Where `normalizeEvent` finds each field among these. Undefined if it may do more than pick them. */
 export function layoutOf(names: readonly string[]): Layout | undefined {
   const event = Object.fromEntries(names.map((name) => [name, null]));
-  if (Object.keys(misspelt(event)).length > 0 || namesParts(names)) return undefined;
+  if (Object.keys(misspelt(event)).length > 0 || namesParts(names) || names.includes('assumed'))
+    return undefined;
   const roles = rolesIn(event);
   const key = names.includes('key') ? 'key' : roles.key;
   const value = names.includes('value') ? 'value' : (roles.value ?? roles.output);

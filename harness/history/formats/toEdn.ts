@@ -5,6 +5,7 @@
  * Reading the file back gives the same history, except for what EDN cannot distinguish: values that all look like
  * `[key value]`, and lists of micro-operations in operations that are not transactions.
  */
+import { withoutAssumedRefusals } from '../assumedRefusals.ts';
 import type { History } from '../columns/history.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Json } from '../../base/json.ts';
@@ -14,7 +15,9 @@ import { isTransaction, transactionF } from './transactions.ts';
 /** Yields the lines of the file, with terminators. Holds one line in memory at a time. */
 export function* toEdn(history: History): Generator<string> {
   const { finalReads } = history.events;
-  for (const op of history.ops()) yield `${lineOf(op, finalReads?.has(op.index) === true)}\n`;
+  // Other tools could not tell an assumed refusal from a stated one.
+  for (const op of withoutAssumedRefusals(history).ops())
+    yield `${lineOf(op, finalReads?.has(op.index) === true)}\n`;
 }
 
 function lineOf(op: Op, isFinal: boolean): string {

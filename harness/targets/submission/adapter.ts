@@ -65,7 +65,8 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
     const isKeyless = service.supports(kind) && !service.hasKeys(kind);
     const fields = actionFields[kind].filter((field) => field !== 'key' || !isKeyless);
     const body = Object.fromEntries(fields.map((field) => [field, `{${field}}`]));
-    return { method: 'POST', path: `/${kind}`, body, result: 'result' };
+    const refusals = declared.operations[kind]?.refusals;
+    return { method: 'POST', path: `/${kind}`, body, result: 'result', ...(refusals && { refusals }) };
   };
   const { leader, ready } = operationsProfile;
   return {

@@ -66,6 +66,31 @@ export const wrongRefusalMessages = {
     en: () => 'send the error code 11 (unavailable) or 30 (aborted), instead of 20 or 22',
     es: () => 'envía el código de error 11 (no disponible) o 30 (abortada), en lugar de 20 o 22',
   }),
+  assumed: entry<Texts<'what'>>({
+    en: ({ what }) => `a violation rests on the assumption that ${what}`,
+    es: ({ what }) => `una violación depende de suponer que ${what}`,
+  }),
+  'assumed-refusal': entry<Texts<'kind' | 'response'>>({
+    en: ({ kind, response }) => `"${response}" is always a refusal of ${kind}`,
+    es: ({ kind, response }) => `"${response}" es siempre un rechazo de ${kind}`,
+  }),
+  'if-assumed': entry<Texts<'proof' | 'lines'>>({
+    en: ({ proof, lines }) => `${proof}\nIf the assumption is right, that is a violation.\n${lines}`,
+    es: ({ proof, lines }) => `${proof}\nSi la suposición es correcta, eso es una violación.\n${lines}`,
+  }),
+  'line-to-add': entry<{ place: string; line: string }>({
+    en: ({ place, line }) => `To state it, put this in ${place && `${place} of `}submission.json:\n  ${line}`,
+    es: ({ place, line }) =>
+      `Para declararlo, pon esto en ${place && `${place} de `}submission.json:\n  ${line}`,
+  }),
+  'refusals-undeclared': entry<Texts<'kind' | 'response' | 'line'>>({
+    en: ({ kind, response, line }) =>
+      `no refusal of ${kind} was checked, because "${response}" may mean something else. If it always says that the condition was false, ` +
+      `put this in api.operations.${kind} of submission.json: ${line}`,
+    es: ({ kind, response, line }) =>
+      `no se comprobó ningún rechazo de ${kind}, porque "${response}" puede significar otra cosa. Si siempre indica que la condición era falsa, ` +
+      `pon esto en api.operations.${kind} de submission.json: ${line}`,
+  }),
   'refusals-unchecked': entry<{ kind: string; response: string; hasAdapter: boolean }>({
     en: ({ kind, response, hasAdapter }) =>
       `no refusal of ${kind} was checked, because "${response}" may mean something else. If it says that the condition was false, ` +

@@ -1,0 +1,51 @@
+/** The refusals of a history that were only assumed (`Op.assumed`): the history without them, and the declaration that would state them. */
+import type { JsonObject } from '../base/json.ts';
+import type { ResponsePattern } from '../contract/apiProfile.ts';
+import { refusals, type Op, type Process } from '../contract/event.ts';
+import { listOf, message, type Phrase } from '../contract/messages/index.ts';
+import { History } from './columns/history.ts';
+
+/** Each operation ends as it would have with nothing assumed. Indices stay the same. O(events). */
+export function withoutAssumedRefusals(history: History): History {
+  if (history.events.assumed === undefined) return history;
+  const invocations = new Map<Process, Op>();
+  const ops = Array.from(history.ops(), (op): Op => {
+    if (op.type === 'invoke') invocations.set(op.process, op);
+    if (op.assumed === undefined) return op;
+    const { refusal: _, assumed, ...plain } = op;
+    // A refused sale is recorded with a result.
+    const { value } = assumed.otherwise === 'ok' ? op : invocations.get(op.process)!;
+    return { ...plain, type: assumed.otherwise, value };
+  });
+  return History.of(ops).readAs(history.reading);
+}
+
+/** Of each kind of operation, it quotes a response among the events of `proof` if it can. Requires some assumed refusal. */
+export function assumptionOf(
+  history: History,
+  proof: readonly number[],
+): { readonly what: Phrase; readonly statedBy: JsonObject } {
+  const assumed = Array.from(history.events.assumed!.keys(), (index) => history.op(index));
+  const kinds = [...new Set(assumed.map(({ f }) => f))];
+  const ofKind = (kind: string): readonly Op[] => assumed.filter(({ f }) => f === kind);
+  const clauses = kinds.map((kind) => {
+    const { error = '' } = ofKind(kind).findLast(({ index }) => proof.includes(index)) ?? ofKind(kind)[0]!;
+    return message('assumed-refusal', { kind, response: error });
+  });
+  const operations = Object.fromEntries(
+    kinds.map((kind) => [kind, { refusals: declarationOf(ofKind(kind)) }]),
+  );
+  return { what: listOf(clauses, 'and'), statedBy: { api: { operations } } };
+}
+
+function declarationOf(ops: readonly Op[]): JsonObject {
+  return Object.fromEntries(
+    refusals.flatMap((refusal) => {
+      const all = ops.flatMap(({ assumed }) => (assumed?.refusal === refusal ? [assumed.response] : []));
+      const distinct = [
+        ...new Map<string, ResponsePattern>(all.map((one) => [JSON.stringify(one), one])).values(),
+      ];
+      return distinct.length === 0 ? [] : [[refusal, distinct.length === 1 ? distinct[0]! : distinct]];
+    }),
+  );
+}

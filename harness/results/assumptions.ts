@@ -1,0 +1,94 @@
+/**
+ * Only a stated fact convicts. A violation that needs something which Ordeal has merely observed is unknown: its checkers keep their
+ * counterexamples, and the gap `assumed` says what was assumed and which lines of the manifest would state it.
+ */
+import { isObject, type Json, type JsonObject } from '../base/json.ts';
+import { joined, message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
+import type { Addition, Gap } from '../contract/results.ts';
+import { unknownVerdict, type Verdict } from '../contract/verdict.ts';
+import { assumptionOf, withoutAssumedRefusals } from '../history/assumedRefusals.ts';
+import type { History } from '../history/columns/history.ts';
+import { withCodedAnomalies } from '../verdict/codedAnomalies.ts';
+import type { CheckOutcome } from '../verdict/runChecks.ts';
+
+export interface Assumption {
+  /** A clause, such as `"409 mismatch" is a refusal of cas`. */
+  readonly what: Phrase;
+  /** The part of a manifest that would state it. */
+  readonly statedBy: JsonObject;
+}
+
+/** `assuming` and `stated` are the outcomes of the same checks, with and without the assumption. */
+export function unlessAssumed(
+  assuming: CheckOutcome,
+  stated: CheckOutcome,
+  { what, statedBy }: Assumption,
+  manifest: object = {},
+): CheckOutcome {
+  if (stated.valid === false) return stated;
+  const toState = additionsTo(manifest as JsonObject, statedBy, []);
+  const gap: Gap = withCoded({
+    code: 'assumed',
+    owner: 'setup',
+    text: message('assumed', { what }),
+    toState,
+  });
+  const lines = joined(
+    toState.map(({ place, line }) => message('line-to-add', { place, line })),
+    '\n',
+  );
+  const checkers = new Map(withCodedAnomalies(assuming, { isBrief: true }));
+  const doubted = [...checkers].filter(
+    ([name, { valid }]) => valid === false && stated.checkers.get(name)?.valid !== false,
+  );
+  // Stronger guarantees fail along with the first, and need not repeat it.
+  for (const [at, [name, verdict]] of doubted.entries())
+    checkers.set(name, at === 0 ? inDoubt(verdict, lines) : unknownVerdict(phraseOf(gap, gap.text)));
+  const { violated, undecided, verdicts } = assuming.levels;
+  const open = violated.filter((level) => !stated.levels.violated.includes(level));
+  const levels = {
+    ...assuming.levels,
+    violated: violated.filter((level) => !open.includes(level)),
+    undecided: [...undecided, ...open],
+    verdicts: new Map([...verdicts].filter(([level]) => !open.includes(level))),
+  };
+  // The violated levels need not be among those that decide.
+  if (assuming.valid !== false) return { ...assuming, checkers, levels };
+  const plan = { ...assuming.plan, gaps: [gap, ...(assuming.plan.gaps ?? [])] };
+  return { ...assuming, valid: 'unknown', checkers, levels, plan };
+}
+
+function inDoubt(verdict: Verdict, lines: Phrase): Verdict {
+  const [first] = verdict.anomalies;
+  const proof = first === undefined ? '' : phraseOf(first, first.explanation);
+  return withCoded({ ...verdict, valid: 'unknown', reason: message('if-assumed', { proof, lines }) });
+}
+
+/** Each line starts at the deepest object that the manifest already has, so that it can be pasted there as it is. */
+function additionsTo(existing: JsonObject, wanted: JsonObject, path: readonly string[]): readonly Addition[] {
+  return Object.entries(wanted).flatMap(([name, value]) => {
+    const present: Json | undefined = existing[name];
+    if (isObject(present) && isObject(value)) return additionsTo(present, value, [...path, name]);
+    // `"api": NAME` is short for an object with that profile.
+    const whole = typeof present === 'string' && isObject(value) ? { profile: present, ...value } : value;
+    return [{ place: path.join('.'), line: `"${name}": ${JSON.stringify(whole)}` }];
+  });
+}
+
+/** Runs `check`, and withholds a violation that needs the history's assumed refusals. */
+export function checkStated(
+  history: History,
+  check: (history: History) => CheckOutcome,
+  manifest?: object,
+): CheckOutcome {
+  const assuming = check(history);
+  const violated = [...assuming.checkers.values()].filter(({ valid }) => valid === false);
+  if (history.events.assumed === undefined || violated.length === 0) return assuming;
+  const stated = { ...check(withoutAssumedRefusals(history)), history };
+  return unlessAssumed(
+    assuming,
+    stated,
+    assumptionOf(history, violated[0]!.anomalies[0]?.ops ?? []),
+    manifest,
+  );
+}
