@@ -5,8 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { ByLanguage } from '../harness/contract/language.ts';
-import { isAssumed } from '../harness/results/standing.ts';
-import { stallKind } from '../harness/contract/results.ts';
+import { isAssumed, stallKind } from '../harness/contract/results.ts';
 import { describeTarget } from '../harness/contract/target.ts';
 import { behaviourStyle } from './behaviour/style.ts';
 import { anomaliesOf } from './data/anomalies.ts';

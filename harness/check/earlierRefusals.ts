@@ -1,6 +1,6 @@
 /**
  * Marks the refusals that release 1.1.0 may only have assumed. Its histories do not tell those from an error code 20 or 22, so every
- * refusal of a submission is marked, unless the manifest declares it or an adapter threw it.
+ * refusal of a submission is marked, unless the manifest declares it or an adapter threw it. So is the `false` of a user's test.
  */
 import { dirname } from 'node:path';
 import type { Json } from '../base/json.ts';
@@ -23,14 +23,17 @@ export function withEarlierRefusalsMarked(
   { submission }: RunConfig,
 ): History {
   const { refusals, assumed } = history.events;
-  if (submission === undefined || refusals === undefined || assumed !== undefined) return history;
+  if (refusals === undefined || assumed !== undefined) return history;
   if (marksAssumed(dirname(file))) return history;
-  const ops = Array.from(history.ops(), (op) => marked(op, submission.manifest));
+  const ops = Array.from(history.ops(), (op) => marked(op, submission?.manifest));
   return History.of(ops).readAs(history.reading);
 }
 
-function marked(op: Op, { api, client }: Manifest): Op {
+function marked(op: Op, manifest: Manifest | undefined): Op {
   const { f, key, refusal, error = '' } = op;
+  if (manifest === undefined)
+    return refusal && error === returnedFalse(f) ? { ...op, assumed: { refusal, otherwise: 'fail' } } : op;
+  const { api, client } = manifest;
   const [, status, said] = /^(\d{3}) ?([^]*)/.exec(error) ?? [];
   if (refusal === undefined || said === undefined) return op;
   if (said === returnedFalse(f))

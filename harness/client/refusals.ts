@@ -5,7 +5,7 @@
  *
  * - The manifest declares it. Then no other response to that operation counts.
  * - Its protocol leaves no doubt: a result of `false`, a user's `Refused`, or the error codes 20 and 22.
- * - It is assumed to be one, which steers the run but cannot convict (results/assumptions.ts): an adapter returned `false`, or a probe
+ * - It is assumed to be one, which steers the run but cannot convict (results/assumptions.ts): a user's code returned `false`, or a probe
  *   that had to be refused got a response of that shape (run/refusalProbes.ts), or it is a 404 from a node that has the route.
  */
 import { fieldsOf, type Json } from '../base/json.ts';
@@ -145,9 +145,11 @@ export class RefusalReader {
   private meaningOf(attempt: Attempt): Denial {
     const { action, response, outcome } = attempt;
     const { code, error = null } = fieldsOf(response.body);
-    // The adapters of release 1.0.0 may return false for anything that had no effect.
-    if (this.profile.name === 'adapter' && error === returnedFalse(action.kind))
-      return { refusal: 'unmet', assumed: { refusal: 'unmet', response: { body: { error } } } };
+    // Code that was written for release 1.0.0 may return false for anything that had no effect.
+    if (callsUserCode(this.profile) && error === returnedFalse(action.kind)) {
+      const declarable = this.profile.name === 'adapter' && { response: { body: { error } } };
+      return { refusal: 'unmet', assumed: { refusal: 'unmet', ...declarable } };
+    }
     if (response.refusal !== undefined) return { refusal: response.refusal };
     if (outcome.kind === 'ok' && response.status < 300)
       return outcome.result === false && action.kind !== 'call' ? { refusal: 'unmet' } : {};

@@ -5,7 +5,7 @@
 import type { OptionValues } from './system.ts';
 import type { Json } from '../base/json.ts';
 import type { WireMethod } from './wire.ts';
-import type { Refusal } from './event.ts';
+import { refusals, type AssumedRefusal, type Refusal } from './event.ts';
 import type { ActionKind } from './action.ts';
 
 /** The request and response for one kind of action. */
@@ -40,6 +40,17 @@ export type ResponsePattern = {
 export type DeclaredRefusals = {
   readonly [refusal in Refusal]?: ResponsePattern | readonly ResponsePattern[];
 };
+
+/** The field `refusals` that names these responses, each once. */
+export function declarationOf(seen: readonly Omit<AssumedRefusal, 'otherwise'>[]): DeclaredRefusals {
+  return Object.fromEntries(
+    refusals.flatMap((refusal) => {
+      const all = seen.filter((one) => one.refusal === refusal).flatMap(({ response }) => response ?? []);
+      const distinct = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+      return distinct.length === 0 ? [] : [[refusal, distinct.length === 1 ? distinct[0]! : distinct]];
+    }),
+  );
+}
 
 /** `nothing`: the operation succeeded and found no value. */
 export type ResponseMeaning = 'ok' | 'fail' | 'info' | 'nothing';

@@ -39,7 +39,8 @@ export interface ClientDefinition<
 /**
  * The operations of the built-in workloads. Each call makes one attempt and returns the result that `Action` describes.
  * Throwing `NotApplied`, `Rejected` or `Refused` guarantees that it did not and will not take effect. Returning `false` from
- * `cas`, `txn`, `transfer`, `acquire` or `release` is the same as throwing `Refused`. After any other error the outcome is unknown.
+ * `cas`, `txn`, `transfer`, `acquire` or `release` guarantees that too, and is assumed to mean `Refused`: a violation that rests on
+ * this is unknown. After any other error the outcome is unknown.
  */
 export type Operations<Connection, Node extends NodeAddress = NodeAddress> = {
   readonly [Kind in Exclude<ActionKind, 'call'>]?: (

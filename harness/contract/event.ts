@@ -28,8 +28,8 @@ export function isRefusal(value: unknown): value is Refusal {
 /** A response that a run took for a refusal, although nothing states that it is one. It cannot convict. */
 export interface AssumedRefusal {
   readonly refusal: Refusal;
-  /** How a manifest would declare it. */
-  readonly response: { readonly status?: number; readonly body?: Readonly<Record<string, Json>> };
+  /** How a manifest would declare it. Absent in a user's test, which has none. */
+  readonly response?: { readonly status?: number; readonly body?: Readonly<Record<string, Json>> };
   /** How the operation would have ended without the assumption. */
   readonly otherwise: OpType;
 }

@@ -1,4 +1,5 @@
 /** What `init` asks of a worker process, and what it learns. */
+import type { DeclaredRefusals } from './apiProfile.ts';
 import type { ApiOperation } from './apiProfile.ts';
 import type { Demonstration, DemonstrationRequest } from './demonstration.ts';
 import type { ApiOverrides } from './submission.ts';
@@ -82,6 +83,8 @@ export interface Mapped {
   readonly learntMissing?: string | undefined;
   /** The optional operations that the program does not serve, each with the exchange that showed it. */
   readonly unserved?: Readonly<Record<string, string>>;
+  /** The responses that only a cas which had to be refused got. */
+  readonly refusals?: DeclaredRefusals | undefined;
   /** The numbers of the processes that accepted a write, among those that clients talk to. */
   readonly writers: readonly number[];
   /** The others all responded that the write had no effect. */

@@ -182,6 +182,11 @@ export interface Gap extends Coded {
   readonly toState?: readonly Addition[];
 }
 
+/** Whether the run would be a violation if an assumption were stated (results/assumptions.ts). */
+export function isAssumed({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
+  return gaps.some(({ code }) => code === 'assumed');
+}
+
 /** A line to paste into submission.json. */
 export interface Addition {
   /** The path of the object that gets it, such as `api.operations.cas`. Empty for the top level. */

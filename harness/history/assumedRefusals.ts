@@ -1,7 +1,7 @@
 /** The refusals of a history that were only assumed (`Op.assumed`): the history without them, and the declaration that would state them. */
 import type { JsonObject } from '../base/json.ts';
-import type { ResponsePattern } from '../contract/apiProfile.ts';
-import { refusals, type Op, type Process } from '../contract/event.ts';
+import { declarationOf } from '../contract/apiProfile.ts';
+import type { Op, Process } from '../contract/event.ts';
 import { listOf, message, type Phrase } from '../contract/messages/index.ts';
 import { History } from './columns/history.ts';
 
@@ -24,7 +24,7 @@ export function withoutAssumedRefusals(history: History): History {
 export function assumptionOf(
   history: History,
   proof: readonly number[],
-): { readonly what: Phrase; readonly statedBy: JsonObject } {
+): { readonly what: Phrase; readonly statedBy: JsonObject; readonly advice?: Phrase } {
   const assumed = Array.from(history.events.assumed!.keys(), (index) => history.op(index));
   const kinds = [...new Set(assumed.map(({ f }) => f))];
   const ofKind = (kind: string): readonly Op[] => assumed.filter(({ f }) => f === kind);
@@ -32,20 +32,11 @@ export function assumptionOf(
     const { error = '' } = ofKind(kind).findLast(({ index }) => proof.includes(index)) ?? ofKind(kind)[0]!;
     return message('assumed-refusal', { kind, response: error });
   });
+  const what = listOf(clauses, 'and');
+  if (assumed[0]!.assumed!.response === undefined)
+    return { what, statedBy: {}, advice: message('throw-refused') };
   const operations = Object.fromEntries(
-    kinds.map((kind) => [kind, { refusals: declarationOf(ofKind(kind)) }]),
+    kinds.map((kind) => [kind, { refusals: declarationOf(ofKind(kind).map((op) => op.assumed!)) }]),
   );
-  return { what: listOf(clauses, 'and'), statedBy: { api: { operations } } };
-}
-
-function declarationOf(ops: readonly Op[]): JsonObject {
-  return Object.fromEntries(
-    refusals.flatMap((refusal) => {
-      const all = ops.flatMap(({ assumed }) => (assumed?.refusal === refusal ? [assumed.response] : []));
-      const distinct = [
-        ...new Map<string, ResponsePattern>(all.map((one) => [JSON.stringify(one), one])).values(),
-      ];
-      return distinct.length === 0 ? [] : [[refusal, distinct.length === 1 ? distinct[0]! : distinct]];
-    }),
-  );
+  return { what, statedBy: { api: { operations } } };
 }

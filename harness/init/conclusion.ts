@@ -53,7 +53,9 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     (settings.model === undefined || (writers.length === 1 && !findings.refusesClearly));
   const drafted = typeof manifest.api === 'object' ? manifest.api : {};
   const removed = Object.fromEntries(Object.keys(unserved).map((kind) => [kind, null]));
-  const operations = { ...drafted.operations, ...findings.api.operations, ...removed };
+  const mapped = { ...drafted.operations, ...findings.api.operations, ...removed };
+  const { refusals } = findings;
+  const operations = { ...mapped, ...(refusals && { cas: { ...mapped['cas'], refusals } }) };
   const api: ApiOverrides = {
     ...drafted,
     ...(isLeaderOnly && { writes: 'leader' }),
@@ -73,6 +75,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     ...missingKeyNotes(findings, manifest),
     ...metadataOf(api).map((name) => message('init.null-metadata', { name })),
     ...Object.entries(unserved).map(([kind, exchange]) => message('init.unserved', { kind, exchange })),
+    ...(refusals ? [message('init.refusals')] : []),
     ...(losesData ? [message('init.not-durable')] : []),
     ...(forgetsSetup ? [message('init.forgets-setup')] : []),
     ...(slowestMs > slowMs ? [message('init.slow', { timeoutMs, ms: Math.round(slowestMs) })] : []),

@@ -7,7 +7,7 @@ import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
 import { withNumbers } from '../client/foreignResponses.ts';
 import type { Action } from '../contract/action.ts';
-import type { ApiOperation, ApiProfile } from '../contract/apiProfile.ts';
+import type { ApiOperation, ApiProfile, DeclaredRefusals } from '../contract/apiProfile.ts';
 import type { ApiOverrides } from '../contract/submission.ts';
 import { classify, type Rejection } from '../run/preflight/classify.ts';
 import { leavesOf } from '../run/preflight/guesses.ts';
@@ -15,6 +15,7 @@ import type { Candidates, Request } from '../contract/initTrial.ts';
 import type { Unmapped } from '../contract/initTrial.ts';
 import { missingKeyBody, standsForNoValue } from './missingKey.ts';
 import { lacksRoute, statusOf, type Probe, type Prober } from './prober.ts';
+import { proposedRefusals } from './refusals.ts';
 
 export interface Mapping {
   readonly api: ApiOverrides;
@@ -106,6 +107,12 @@ export class MappingSearch {
       if (isNotUnderstood(probe)) exchanges[kind] = describe(probe);
     }
     return exchanges;
+  }
+
+  /** How the program refuses a cas, if the mapping keeps that operation. */
+  async refusals({ api, profile: mapped, node }: Mapping): Promise<DeclaredRefusals | undefined> {
+    const profile = { ...mapped, operations: { ...this.base.operations, ...mapped.operations } };
+    return api.operations?.['cas'] === null ? undefined : proposedRefusals(this.prober, profile, node);
   }
 
   private async round(waitMs: number, isOver: () => boolean): Promise<Mapping | undefined> {

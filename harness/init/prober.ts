@@ -7,7 +7,7 @@ import { toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import { Interrupted } from '../contract/exit.ts';
-import type { WireOutcome } from '../contract/runtime.ts';
+import type { Exchanges, WireOutcome } from '../contract/runtime.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import type { NodeClient } from '../runtime/process/nodeClient.ts';
 import type { RunningCluster } from '../targets/systemUnderTest.ts';
@@ -94,6 +94,17 @@ export class Prober {
     for (const endMs = performance.now() + limitMs; !(await attempt()); await sleep(pollMs))
       if (performance.now() > endMs) return false;
     return true;
+  }
+
+  /** Ends early if the trial is interrupted. */
+  async play(exchanges: Exchanges): Promise<void> {
+    for (let step = exchanges.next([]); !step.done && !this.signal.aborted;) {
+      if (step.value === null) await sleep(pollMs);
+      const sent = (step.value ?? []).map(({ node, request }) =>
+        this.client.send(this.cluster.endpoint(node), request, timeoutMs),
+      );
+      step = exchanges.next(await Promise.all(sent));
+    }
   }
 
   /** Throws Interrupted. */

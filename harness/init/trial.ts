@@ -69,6 +69,7 @@ export async function tryProgram(
     for (const node of prober.entrances)
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
     const unserved = isAdapted ? {} : await search.unserved(mapping);
+    const refusals = isAdapted || 'cas' in unserved ? undefined : await search.refusals(mapping);
     const mayCut = cuts && spread.behind.length === 0;
     return {
       kind: 'mapped',
@@ -85,6 +86,7 @@ export async function tryProgram(
       refusesClearly: writes.every(({ outcome }) => outcome.kind !== 'unclear'),
       hasTraffic: await hasTraffic(cluster),
       unserved,
+      refusals,
       ...(mayCut && {
         takeover: await measureTakeover({ cluster, prober, nodes, profile: mapping.profile }),
       }),

@@ -16,13 +16,15 @@ export interface Assumption {
   readonly what: Phrase;
   /** The part of a manifest that would state it. */
   readonly statedBy: JsonObject;
+  /** How to state it, if no manifest can. */
+  readonly advice?: Phrase;
 }
 
 /** `assuming` and `stated` are the outcomes of the same checks, with and without the assumption. */
 export function unlessAssumed(
   assuming: CheckOutcome,
   stated: CheckOutcome,
-  { what, statedBy }: Assumption,
+  { what, statedBy, advice }: Assumption,
   manifest: object = {},
 ): CheckOutcome {
   if (stated.valid === false) return stated;
@@ -43,7 +45,10 @@ export function unlessAssumed(
   );
   // Stronger guarantees fail along with the first, and need not repeat it.
   for (const [at, [name, verdict]] of doubted.entries())
-    checkers.set(name, at === 0 ? inDoubt(verdict, lines) : unknownVerdict(phraseOf(gap, gap.text)));
+    checkers.set(
+      name,
+      at === 0 ? inDoubt(verdict, advice ?? lines) : unknownVerdict(phraseOf(gap, gap.text)),
+    );
   const { violated, undecided, verdicts } = assuming.levels;
   const open = violated.filter((level) => !stated.levels.violated.includes(level));
   const levels = {

@@ -61,11 +61,6 @@ export function isVoided({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
   return gaps.some(({ code }) => code === 'disturbed');
 }
 
-/** Whether the run would be a violation if an assumption were stated (assumptions.ts). */
-export function isAssumed({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
-  return gaps.some(({ code }) => code === 'assumed');
-}
-
 /** The checkers that decide the verdict, by name. The others measure, or check levels that nobody claimed. */
 export function decidingVerdicts({ checkers, deciding }: Results): readonly (readonly [string, Verdict])[] {
   return Object.entries(checkers).filter(([name]) => deciding?.includes(name) ?? true);

@@ -4,8 +4,7 @@
  * cause and stack. For a violation that rests on an assumption, it shows how to state that.
  */
 import type { JSX } from 'preact';
-import { stallKind } from '../../harness/contract/results.ts';
-import { isAssumed } from '../../harness/results/standing.ts';
+import { isAssumed, stallKind } from '../../harness/contract/results.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
 

@@ -49,13 +49,14 @@ describe('a server that refuses a cas which matches', () => {
     return JSON.parse(stdout) as Results;
   }
 
-  it('is accused in its own words, and told how to opt out', async () => {
-    const { valid, reasons } = await resultsWith('learnt', {});
-    assert.equal(valid, false);
-    assert.match(
-      reasons[0]!,
-      /refused with "412 {"motivo":"k\d+ no coincide"}".*api\.operations\.cas\.refusals/,
-    );
+  it('has no verdict, until the line that the run prints is pasted', async () => {
+    const { valid, reasons, gaps } = await resultsWith('learnt', {});
+    assert.equal(valid, 'unknown');
+    assert.match(reasons[0]!, /assumption that "412 {"motivo":"k\d+ no coincide"}"/);
+    const { place, line } = gaps![0]!.toState![0]!;
+    assert.equal(place, 'api.operations.cas');
+    assert(reasons[1]!.includes('was refused with') && reasons[1]!.includes(line));
+    assert.equal((await resultsWith('stated', JSON.parse(`{${line}}`) as object)).valid, false);
   }).timeout(60_000);
 
   it('is not accused once it has opted out', async () => {

@@ -2,10 +2,10 @@
 import { budgetUsedUp, memoryUsedUp } from '../../checkers/conclude.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Recorded } from '../../contract/recorded.ts';
-import type { Gap, Results } from '../../contract/results.ts';
+import { isAssumed, type Gap, type Results } from '../../contract/results.ts';
 import { lacksService } from '../../results/evidence/service.ts';
 import type { RunOutcome } from '../../results/manyRuns.ts';
-import { decidingVerdicts, isAssumed, standingOf, standingOfGap } from '../../results/standing.ts';
+import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 
 interface Circumstances {
   /** Some fault took effect. */

@@ -12,7 +12,13 @@ import {
   withCoded,
   type Coded,
 } from '../../contract/messages/index.ts';
-import type { InternalFailure, Ledger, Results, Traffic } from '../../contract/results.ts';
+import {
+  isAssumed,
+  type InternalFailure,
+  type Ledger,
+  type Results,
+  type Traffic,
+} from '../../contract/results.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { Crash } from '../../contract/crash.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
@@ -39,7 +45,7 @@ import type { Recorded } from '../../contract/recorded.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
 import { isVacuous, type RunOutcome } from '../../results/manyRuns.ts';
-import { decidingVerdicts, isAssumed, standingOf } from '../../results/standing.ts';
+import { decidingVerdicts, standingOf } from '../../results/standing.ts';
 
 export type StallShape = 'no-write' | 'left-behind';
 

@@ -3,7 +3,7 @@ import { stringify } from 'yaml';
 import type { ProgramRules, Rubric, ToolVersion } from '../../contract/grading.ts';
 import { manifestFiles, type Files } from '../rubrics/teacherFiles.ts';
 import { rulesFor } from '../trials/plan.ts';
-import { readme } from './readme.ts';
+import { isLeading, readme } from './readme.ts';
 import { versionLine } from '../../targets/submission/versionLine.ts';
 
 export interface HandoutSpec {
@@ -47,6 +47,11 @@ export function starterOf({ rubric, model, template }: HandoutSpec): Starter | u
   return { source: `${model === 'crdt' ? 'counter' : 'store'}.${ending}`, name, program };
 }
 
+/** Whether the README gives the routes of a store with a cas, and the rubric leaves them as they are. */
+function statesRefusals(spec: HandoutSpec): boolean {
+  return starterOf(spec) !== undefined && spec.rubric.api === undefined && isLeading(spec.model);
+}
+
 export function handoutFiles(spec: HandoutSpec): Files {
   const { rubric, model, template, language, tools = [], packages = [] } = spec;
   const { program, ending } = templates[template];
@@ -57,6 +62,7 @@ export function handoutFiles(spec: HandoutSpec): Files {
     model,
     ...(model === 'quorum' && { api: 'key-value' }),
     run: [program, `node.${ending}`, '--id', '{id}', '--port', '{port}', '--peers', '{peerPorts}'],
+    ...(statesRefusals(spec) && { api: { operations: { cas: { refusals: { unmet: { status: 409 } } } } } }),
     ...(starterOf(spec) && { state: '/state' }),
     ...rules,
     ...(Object.keys(options).length > 0 && { options }),

@@ -41,6 +41,8 @@ together as one system.`,
     'A node that cannot complete a request responds with 503, which means that a write may or may not take effect.',
   leaders: `A follower may forward a request to the leader, or reject it with 421 and \`{"leader": "n2"}\`, which guarantees that the request had no
 effect. \`GET /leader\` is optional and lets tests target the leader with faults. It returns \`{"leader": 2, "term": 5}\`, with a null leader during an election.`,
+  refusals:
+    'A cas gets 409 only if the key did not hold `from` at some moment of the request. Tests check that, so use another status for anything else.',
   state:
     '`GET /state` returns any JSON object. Ordeal requests it often, and its report shows how the state of each node changed.',
   raftState: `Return \`${raftState}\`, where \`log\` has the term of each entry from index 1.
@@ -96,6 +98,8 @@ como un solo sistema.`,
     'Un nodo que no puede completar una solicitud responde con 503, que significa que una escritura puede tener efecto o no.',
   leaders: `Un seguidor puede reenviar una solicitud al líder, o rechazarla con 421 y \`{"leader": "n2"}\`, lo que garantiza que la solicitud no tuvo efecto.
 \`GET /leader\` es opcional y permite que las pruebas dirijan los fallos al líder. Devuelve \`{"leader": 2, "term": 5}\`, con un líder nulo durante una elección.`,
+  refusals:
+    'Un cas recibe 409 solo si la clave no tenía `from` en algún momento de la solicitud. Las pruebas lo comprueban, así que usa otro estado para todo lo demás.',
   state:
     '`GET /state` devuelve cualquier objeto JSON. Ordeal lo consulta a menudo, y su informe muestra cómo cambió el estado de cada nodo.',
   raftState: `Devuelve \`${raftState}\`, donde \`log\` tiene el término de cada entrada desde el índice 1.
@@ -135,7 +139,7 @@ const wordsIn = (language: string): typeof english => (language === 'es' ? spani
 export function readme(spec: ReadmeSpec): string {
   const { rubric, model, starter, language } = spec;
   const words = wordsIn(language);
-  const hasLeader = model === 'raft' || model === 'leader-follower';
+  const hasLeader = isLeading(model);
   const hasFunctions = functionsOf(rubric).length > 0;
   const runNode = starter && `${starter.program} ${starter.name} --id 1 --port 5001 --peers 5002,5003`;
   const paragraphs = [
@@ -143,7 +147,12 @@ export function readme(spec: ReadmeSpec): string {
     starter && words.starter(starter.name),
     ...aboutProgram(spec),
     ...(starter
-      ? [table(words.routes, routesOf(model, hasLeader)), words.failures, hasLeader && words.leaders]
+      ? [
+          table(words.routes, routesOf(model, hasLeader)),
+          hasLeader && words.refusals,
+          words.failures,
+          hasLeader && words.leaders,
+        ]
       : []),
     starter && [words.state, ...(model === 'raft' ? [words.raftState] : [])].join('\n'),
     starter && typeof rubric.state === 'object' && rubric.state.atomic === true && words.stateAtomic,
@@ -169,6 +178,11 @@ export function unitReadme(statement: string, assignment: Assignment): string {
     ...aboutProgram(assignment),
     rubric.withinSeconds !== undefined && wordsIn(language).speedLimit(rubric.withinSeconds),
   ]);
+}
+
+/** Whether the model's store has a leader, and so a cas. */
+export function isLeading(model: string | undefined): boolean {
+  return model === 'raft' || model === 'leader-follower';
 }
 
 function selfCheckCommand(rubric: Rubric): string {

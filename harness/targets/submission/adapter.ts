@@ -62,10 +62,10 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
   if (operations === undefined) return declared;
   const service = serviceOf(declared);
   const operationOf = (kind: ActionKind): ApiOperation => {
-    const isKeyless = service.supports(kind) && !service.hasKeys(kind);
+    const { path, refusals } = declared.operations[kind] ?? {};
+    const isKeyless = path !== undefined && !service.hasKeys(kind);
     const fields = actionFields[kind].filter((field) => field !== 'key' || !isKeyless);
     const body = Object.fromEntries(fields.map((field) => [field, `{${field}}`]));
-    const refusals = declared.operations[kind]?.refusals;
     return { method: 'POST', path: `/${kind}`, body, result: 'result', ...(refusals && { refusals }) };
   };
   const { leader, ready } = operationsProfile;

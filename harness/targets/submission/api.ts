@@ -31,7 +31,7 @@ const needsResult: ReadonlySet<string> = new Set([
 /** Placeholders that a request may omit. A balances request may simply return every account. */
 const optionalFields: ReadonlySet<string> = new Set(['restock region', 'sell region', 'balances accounts']);
 
-type ApiFields = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options'>;
+type ApiFields = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options' | 'client'>;
 
 /**
  * The profile that clients use, given a valid manifest and the model's profile. A named profile only sets the request
@@ -122,7 +122,8 @@ export function apiProblems(model: System, manifest: ApiFields): readonly Phrase
     const base = profile.operations[kind];
     const owner = proto ?? overrides.profile ?? model.name;
     const operation = merged(baseOperation(profile, kind), change);
-    if (operation === null) return [];
+    // An adapter needs no route.
+    if (operation === null || (manifest.client !== undefined && onlyDeclaresRefusals(change))) return [];
     const known = [...actionFields[kind].flatMap((field) => [field, `-${field}`]), ...shared];
     return [
       ...(['method', 'path'] as const)
@@ -158,13 +159,15 @@ function grpcProblems({
   leader,
   values,
 }: ApiOverrides): readonly Phrase[] {
-  const changed = Object.entries(operations).filter(([, change]) =>
-    Object.keys(change ?? {}).some((part) => part !== 'refusals'),
-  );
+  const changed = Object.entries(operations).filter(([, change]) => !onlyDeclaresRefusals(change));
   const parts = { profile, contexts, leader, values, ...prefixed('operations', Object.fromEntries(changed)) };
   return Object.entries(parts)
     .filter(([, part]) => part !== undefined && part !== null)
     .map(([name]) => message('only-http', { name }));
+}
+
+function onlyDeclaresRefusals(change: OperationOverride | null): boolean {
+  return Object.keys(change ?? {}).every((part) => part === 'refusals');
 }
 
 function prefixed(prefix: string, fields: Readonly<Record<string, unknown>>): Record<string, unknown> {

@@ -6,14 +6,16 @@ import { attemptOutcome } from '../../../harness/client/outcome.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { operationsProfile } from '../../../harness/client/profiles/operations.ts';
 import { RefusalReader } from '../../../harness/client/refusals.ts';
-import { shapeOf } from '../../../harness/client/responseShape.ts';
+import { patternOf } from '../../../harness/client/responseShape.ts';
 import { UserClient } from '../../../harness/client/userClient.ts';
 import type { Action } from '../../../harness/contract/action.ts';
-import type { ApiOperation, ApiProfile } from '../../../harness/contract/apiProfile.ts';
+import type { ApiOperation, ApiProfile, DeclaredRefusals } from '../../../harness/contract/apiProfile.ts';
 import { NotApplied, Refused, Rejected } from '../../../harness/contract/definiteErrors.ts';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
+import { EarlierReader } from '../../../harness/run/earlierRefusals.ts';
 import { RefusalProbes } from '../../../harness/run/refusalProbes.ts';
+import { adapterProfile } from '../../../harness/targets/submission/adapter.ts';
 import { dialects } from '../../../harness/targets/maelstrom/dialects.ts';
 import { profileOf } from '../../../harness/targets/maelstrom/asSystem.ts';
 import { Bench } from '../client/clientBench.ts';
@@ -48,8 +50,11 @@ interface Situation {
 }
 
 /** Probes a store whose `style` gives its response to a cas, or undefined to apply it. */
-function probed(style: (situation: Situation) => Answer | undefined, profile = foreign()) {
-  const reader = new RefusalReader(profile);
+function probed(
+  style: (situation: Situation) => Answer | undefined,
+  profile = foreign(),
+  reader = new RefusalReader(profile),
+) {
   const data = new Map<Json, Json>();
   const exchanges = new RefusalProbes({ profile, kinds: ['cas'], nodes, reader }).play(nodes[0]!);
   const fresh = new Set<Json>();
@@ -78,7 +83,8 @@ function probed(style: (situation: Situation) => Answer | undefined, profile = f
 
 function readerOf(profile: ApiProfile, reader = new RefusalReader(profile)) {
   return (response: Answer, action: Action = cas, hasRoute = true) =>
-    reader.read({ action, response, outcome: attemptOutcome(profile, action, response, hasRoute), hasRoute });
+    reader.read({ action, response, outcome: attemptOutcome(profile, action, response, hasRoute), hasRoute })
+      ?.refusal;
 }
 
 describe("a program's refusals", () => {
@@ -89,7 +95,7 @@ describe("a program's refusals", () => {
     assert.equal(pauses, 0);
     assert.equal(read(mismatch), 'unmet');
     assert.equal(read(answer(409, { error: 'not the leader' })), undefined);
-    assert.equal(read(answer(409, { error: 'mismatch', leader: 2 })), undefined);
+    assert.equal(read(answer(409, { error: 'mismatch', retry: true })), undefined);
   });
 
   it('may have any status of a client error, any language, and name the values', () => {
@@ -116,7 +122,7 @@ describe("a program's refusals", () => {
   it('count if followers give another response', () => {
     const elsewhere = answer(409, { error: 'ask n1' });
     const { read, reader } = probed((now) => (now.node === 'n1' ? plain(now) : elsewhere));
-    assert.deepEqual([read(elsewhere), reader.warnings, read(mismatch)], [undefined, [], 'unmet']);
+    assert.deepEqual([read(elsewhere), read(mismatch), reader.warnings], [undefined, 'unmet', []]);
   });
 
   it('do not count if an abort gives the same response', () => {
@@ -124,7 +130,7 @@ describe("a program's refusals", () => {
   });
 
   it('count although a follower refuses from a lagging copy', () => {
-    const { read } = probed((now) => (now.node === 'n3' && now.pauses < 5 ? mismatch : plain(now)));
+    const { read } = probed((now) => (now.node === 'n3' && now.isFresh ? mismatch : plain(now)));
     assert.equal(read(mismatch), 'unmet');
   });
 
@@ -134,8 +140,7 @@ describe("a program's refusals", () => {
   });
 
   it('say only that the key is absent if it was not found, also for a cas from null', () => {
-    const { read, reader } = probed((now) => (now.held === null ? missing : plain(now)));
-    reader.onFault();
+    const { read } = probed((now) => (now.held === null ? missing : plain(now)));
     assert.deepEqual([read(missing), read(missing, creation)], ['absent', 'absent']);
   });
 
@@ -151,12 +156,70 @@ describe("a program's refusals", () => {
     assert.equal(read(mismatch, creation), 'unmet');
   });
 
-  it('that are vague count only until the first fault', () => {
-    const vague = answer(200, { ok: false });
-    const { read, reader } = probed(({ isMet }) => (isMet ? undefined : vague));
-    assert.deepEqual([read(vague), read(missing), read(missing, cas, false)], ['unmet', 'absent', undefined]);
-    reader.onFault();
+  it('are not learnt from a status that is not about the condition', () => {
+    for (const status of [401, 403, 408, 429]) {
+      const limited = answer(status, { error: 'not now' });
+      assert.equal(probed(({ isMet }) => (isMet ? undefined : limited)).read(limited), undefined);
+    }
+  });
+
+  it('are not learnt from an abort that directly follows a write', () => {
+    const locked = answer(409, { error: 'locked' });
+    const { read } = probed((now) =>
+      now.isFresh && (!now.isMet || now.node === 'n2') ? locked : plain(now),
+    );
+    assert.deepEqual([read(locked), read(mismatch)], [undefined, 'unmet']);
+  });
+
+  const vague = answer(200, { ok: false });
+  const vaguely = ({ isMet }: Situation) => (isMet ? undefined : vague);
+
+  it('are not learnt from a success that may have applied, and the run says how to declare it', () => {
+    const { read, reader } = probed(vaguely);
+    assert.equal(read(vague), undefined);
+    assert(
+      inEnglish(reader.warnings[0]!).endsWith('"refusals": {"unmet":{"status":200,"body":{"ok":false}}}'),
+    );
+  });
+
+  it('include a 404 that no probe got, from a node that has the route', () => {
+    const { read } = probed(plain);
+    assert.deepEqual([read(missing), read(missing, cas, false)], ['absent', undefined]);
+  });
+
+  it('that are vague count in revision 3, until the first fault', () => {
+    const reader = new EarlierReader(foreign());
+    const { read } = probed(vaguely, foreign(), reader);
+    assert.deepEqual([read(vague), read(missing)], ['unmet', 'absent']);
+    reader.observe({ index: 0, timeNs: 0, process: 'nemesis', type: 'info', f: 'start-kill', value: {} });
     assert.deepEqual([read(vague), read(missing)], [undefined, undefined]);
+  });
+
+  it('are marked as assumed, with the outcome that they would otherwise have', () => {
+    for (const [status, otherwise] of [
+      [409, 'fail'],
+      [412, 'info'],
+    ] as const) {
+      const refusal = answer(status, { error: 'it holds 5' });
+      const { reader } = probed(({ isMet }) => (isMet ? undefined : refusal));
+      const bench = new Bench({ profile: foreign(), refusals: reader, deduplicates: false });
+      const result = bench.play({ process: 0, action: cas, isObserver: false, node: nodes[0]! }, [refusal]);
+      const response = { status, body: { error: 'it holds {any}' } };
+      assert.deepEqual(
+        [result?.type, result?.refused?.assumed],
+        ['fail', { refusal: 'unmet', response, otherwise }],
+      );
+    }
+  });
+
+  it('can be declared as a list, and with any word in a text', () => {
+    const unmet = [{ body: { error: '{any} holds (at most) {any}' } }, { status: 412 }];
+    const read = readerOf(foreign({ refusals: { unmet } }));
+    const responses = [answer(409, { error: 'k1 holds (at most) 5' }), answer(412, {}), mismatch];
+    assert.deepEqual(
+      responses.map((response) => read(response)),
+      ['unmet', 'unmet', undefined],
+    );
   });
 
   it('leave out a 404 that followers give, or that is not its "not found"', () => {
@@ -232,10 +295,46 @@ describe('an unambiguous refusal', () => {
   });
 });
 
+describe("an adapter's refusal", () => {
+  async function denialOf(ending: () => Promise<unknown>, refusals?: DeclaredRefusals) {
+    const operations = { cas: ending };
+    const profile = adapterProfile({ operations }, foreign(refusals && { refusals }));
+    const client = new UserClient({ connect: () => null, operations }, [
+      { number: 1, address: 'here', port: 1 },
+    ]);
+    const sent = await client.send({ host: 'here', port: 1 }, { method: 'POST', path: '/cas' }, 1000);
+    const outcome = attemptOutcome(profile, cas, sent);
+    return new RefusalReader(profile).read({
+      action: cas,
+      response: sent as Answer,
+      outcome,
+      hasRoute: true,
+    });
+  }
+  const returnsFalse = () => Promise.resolve(false);
+
+  it('is stated by Refused, and only assumed for false, until that is declared', async () => {
+    assert.deepEqual(await denialOf(() => Promise.reject(new Refused('no'))), { refusal: 'unmet' });
+    const { assumed } = (await denialOf(returnsFalse))!;
+    assert.deepEqual(await denialOf(returnsFalse, { unmet: assumed!.response! }), { refusal: 'unmet' });
+  });
+
+  it('is none after an opt-out, and never a Rejected', async () => {
+    assert.equal(await denialOf(returnsFalse, {}), undefined);
+    assert.equal(
+      await denialOf(() => Promise.reject(new Rejected('busy')), { unmet: { status: 409 } }),
+      undefined,
+    );
+  });
+});
+
 describe('the shape of a response', () => {
+  const shapeOf = (response: Answer, key = 'k1'): string =>
+    JSON.stringify(patternOf({ ...cas, key }, response));
+
   it('keeps its status, words, flags and codes, but not the order of its fields', () => {
     const shape = shapeOf(answer(409, { ok: false, code: 7, why: 'k1 holds 5' }));
-    assert.equal(shapeOf(answer(409, { why: 'probe9 holds 890001', code: 7, ok: false })), shape);
+    assert.equal(shapeOf(answer(409, { why: 'probe9 holds 890001', code: 7, ok: false }), 'probe9'), shape);
     for (const other of [
       answer(400, { ok: false, code: 7, why: 'k1 holds 5' }),
       answer(409, { ok: true, code: 7, why: 'k1 holds 5' }),
@@ -246,7 +345,7 @@ describe('the shape of a response', () => {
   });
 
   it('keeps a code that is text', () => {
-    const shapeWith = (errorCode: string): string => shapeOf(answer(409, { errorCode }));
-    assert.notEqual(shapeWith('E1001'), shapeWith('E1002'));
+    for (const field of ['errorCode', 'error', 'why'])
+      assert.notEqual(shapeOf(answer(409, { [field]: 'E1001' })), shapeOf(answer(409, { [field]: 'E1002' })));
   });
 });

@@ -201,6 +201,12 @@ export const initMessages = {
     es: ({ name }) =>
       `los clientes siempre envían "${name}": null. Para probar la consistencia causal, haz que lo devuelvan con "contexts"`,
   }),
+  'init.refusals': entry({
+    en: () =>
+      'api.operations.cas.refusals lists the responses to a cas that did not match. Remove any that your program also sends for another reason.',
+    es: () =>
+      'api.operations.cas.refusals enumera las respuestas a un cas que no coincidió. Quita las que tu programa envíe también por otro motivo.',
+  }),
   'init.unserved': entry<Texts<'kind' | 'exchange'>>({
     en: ({ kind, exchange }) => `"${kind}" is null, so runs leave it out: ${exchange}`,
     es: ({ kind, exchange }) => `"${kind}" es null, así que las ejecuciones lo omiten: ${exchange}`,

@@ -42,6 +42,7 @@ export const wrongRefusalMessages = {
       `Eso no fue cierto en ningún momento de la operación, teniendo en cuenta ${facts.others ?? 'el estado inicial'}` +
       (facts.earlier === 0 ? '.' : `, tras ${facts.earlier} más.`),
   }),
+  // Only the results of release 1.1.0 have this, and the three pieces of advice below.
   'with-opt-out': entry<Texts<'accusation' | 'advice'>>({
     en: ({ accusation, advice }) => `${accusation} If that response can mean something else, ${advice}.`,
     es: ({ accusation, advice }) => `${accusation} Si esa respuesta puede significar otra cosa, ${advice}.`,
@@ -82,6 +83,10 @@ export const wrongRefusalMessages = {
     en: ({ place, line }) => `To state it, put this in ${place && `${place} of `}submission.json:\n  ${line}`,
     es: ({ place, line }) =>
       `Para declararlo, pon esto en ${place && `${place} de `}submission.json:\n  ${line}`,
+  }),
+  'throw-refused': entry({
+    en: () => 'To state it, throw Refused instead of returning false.',
+    es: () => 'Para declararlo, lanza Refused en lugar de devolver false.',
   }),
   'refusals-undeclared': entry<Texts<'kind' | 'response' | 'line'>>({
     en: ({ kind, response, line }) =>

@@ -58,6 +58,13 @@ describe('a list of graded seeds', () => {
   for (const [name, names, expected] of rows)
     it(name, () => assert.deepEqual(english(verdictOfList(findingsOf(names))), expected));
 
+  it('sets no seed aside whose violation rests on an assumption, and lets no real run clear it', () => {
+    const [first, ...others] = findingsOf(correct(10));
+    const trial = { ...first!.trial, outcome: 'undecided', isAssumed: true } as const;
+    const verdict = verdictOfList([{ ...first!, outcome: 'undecided', trial }, ...others]);
+    assert(verdict.kind === 'undecided' && verdict.isSuspect === true);
+  });
+
   it('fails by one stall, which is unavailability unless the history is wrong too', () => {
     const failure = { kind: 'stall', node: 'n1', timeNs: 9e9, explanation: 'n1 and n2 accepted no write' };
     const stalled = findingOf(seedPlan({}, 9), { ...runs.correct, failure });

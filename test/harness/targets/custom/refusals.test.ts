@@ -39,10 +39,27 @@ describe('a refusal in a user’s test', () => {
     assert.deepEqual(checkers['linearizable']!.anomalies, []);
   });
 
-  it('is quoted if it is wrong, with the way to opt out', async () => {
+  it('is quoted if it is wrong', async () => {
     const { valid, reasons } = await run(bookings(1, Refused), allAtOnce);
     assert.equal(valid, false);
-    assert.match(reasons[0]!, /refused with "no seat is left".*throw Rejected/);
+    assert.match(reasons[0]!, /refused with "no seat is left"/);
+  });
+
+  it('is only assumed for a cas that returns false', async () => {
+    const data = new Map<string, unknown>();
+    const test = defineTest({
+      nodes: ['http://one.invalid'],
+      connect: () => null,
+      workload: 'register',
+      operations: {
+        read: (_, { key }) => Promise.resolve(data.get(key) ?? null),
+        write: (_, { key, value }) => Promise.resolve(data.set(key, value)),
+        cas: () => Promise.resolve(false),
+      },
+    });
+    const { valid, reasons } = await run(test, allAtOnce);
+    assert.equal(valid, 'unknown');
+    assert.match(reasons.join('\n'), /throw Refused instead of returning false/);
   });
 
   it('is not implied by Rejected', async () => {

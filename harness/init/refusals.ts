@@ -1,0 +1,29 @@
+/** Proposes the field `refusals` of cas, from the probes that a run would send (run/refusalProbes.ts). */
+import type { NodeId } from '../base/ids.ts';
+import { RefusalReader } from '../client/refusals.ts';
+import {
+  declarationOf,
+  type ApiProfile,
+  type DeclaredRefusals,
+  type ResponsePattern,
+} from '../contract/apiProfile.ts';
+import { RefusalProbes } from '../run/refusalProbes.ts';
+import type { Prober } from './prober.ts';
+
+/** Undefined if the manifest has the field, or if no response was given to refused requests alone. `writer` accepts writes. */
+export async function proposedRefusals(
+  prober: Prober,
+  profile: ApiProfile,
+  writer: NodeId,
+): Promise<DeclaredRefusals | undefined> {
+  const { cas } = profile.operations;
+  if (cas === undefined || cas.refusals !== undefined) return undefined;
+  const reader = new RefusalReader(profile);
+  await prober.play(
+    new RefusalProbes({ profile, kinds: ['cas'], nodes: prober.entrances, reader }).play(writer),
+  );
+  const learnt = [...(reader.learnt.get('cas') ?? [])].flatMap(([shape, refusal]) =>
+    refusal === null ? [] : [{ refusal, response: JSON.parse(shape) as ResponsePattern }],
+  );
+  return learnt.length === 0 ? undefined : declarationOf(learnt);
+}
