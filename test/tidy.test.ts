@@ -190,7 +190,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/check': [
     'nodes/index.ts',
     ...modules('base', 'contract', 'text', 'specs', 'history', 'checkers', 'verdict', 'generator'),
-    ...modules('results', 'store', 'directed', 'runtime', 'targets', 'engine'),
+    ...modules('client', 'results', 'store', 'directed', 'runtime', 'targets', 'engine'),
     'workloads/index.ts',
     'reports/',
     'node:',

@@ -79,7 +79,7 @@ describe('a campaign on a server that refuses a cas which matches', () => {
       writeFileSync(join(stored, name), readFileSync(join(stored, name), 'utf8').replaceAll(field, ''));
     without('history.jsonl', /"assumed":.*"otherwise":"\w+"},/g);
     assert.equal(checkFile(stored).row.valid, false);
-    without('recorded.json', /"marksAssumed": true,/g);
+    without('recorded.json', /,\s*"marksAssumed": true/g);
     assert.deepEqual(checkFile(stored).row.gaps![0]!.toState, gaps![0]!.toState);
   }).timeout(60_000);
 });

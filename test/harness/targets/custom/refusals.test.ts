@@ -51,6 +51,7 @@ describe('a refusal in a user’s test', () => {
       nodes: ['http://one.invalid'],
       connect: () => null,
       workload: 'register',
+      guarantee: 'linearizable',
       operations: {
         read: (_, { key }) => Promise.resolve(data.get(key) ?? null),
         write: (_, { key, value }) => Promise.resolve(data.set(key, value)),
