@@ -69,7 +69,6 @@ export async function tryProgram(
     for (const node of prober.entrances)
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
     const unserved = isAdapted ? {} : await search.unserved(mapping);
-    const refusals = isAdapted || 'cas' in unserved ? undefined : await search.refusals(mapping);
     const mayCut = cuts && spread.behind.length === 0;
     return {
       kind: 'mapped',
@@ -86,7 +85,7 @@ export async function tryProgram(
       refusesClearly: writes.every(({ outcome }) => outcome.kind !== 'unclear'),
       hasTraffic: await hasTraffic(cluster),
       unserved,
-      refusals,
+      refusals: isAdapted || 'cas' in unserved ? undefined : await search.refusals(mapping),
       ...(mayCut && {
         takeover: await measureTakeover({ cluster, prober, nodes, profile: mapping.profile }),
       }),
