@@ -205,8 +205,9 @@ describe("a program's refusals", () => {
       const bench = new Bench({ profile: foreign(), refusals: reader, deduplicates: false });
       const result = bench.play({ process: 0, action: cas, isObserver: false, node: nodes[0]! }, [refusal]);
       const response = { status, body: { error: 'it holds {any}' } };
+      assert(result !== 'waits');
       assert.deepEqual(
-        [result?.type, result?.refused?.assumed],
+        [result.type, result.refused?.assumed],
         ['fail', { refusal: 'unmet', response, otherwise }],
       );
     }
