@@ -5,7 +5,7 @@
 import type { OptionValues } from './system.ts';
 import type { Json } from '../base/json.ts';
 import type { WireMethod } from './wire.ts';
-import { refusals, type AssumedRefusal, type Refusal } from './event.ts';
+import { refusals, type Refusal } from './event.ts';
 import type { ActionKind } from './action.ts';
 
 /** The request and response for one kind of action. */
@@ -41,14 +41,31 @@ export type DeclaredRefusals = {
   readonly [refusal in Refusal]?: ResponsePattern | readonly ResponsePattern[];
 };
 
-/** The field `refusals` that names these responses, each once. */
-export function declarationOf(seen: readonly Omit<AssumedRefusal, 'otherwise'>[]): DeclaredRefusals {
+/** A response and its meaning. Null: it is no refusal. */
+interface SeenResponse {
+  readonly refusal: Refusal | null;
+  readonly response?: ResponsePattern;
+}
+
+/** The field `refusals` that names these responses, each once. It leaves out one whose pattern would misread another. */
+export function declarationOf(seen: readonly SeenResponse[]): DeclaredRefusals {
+  const patternsOf = (meaning: Refusal | null): readonly ResponsePattern[] => {
+    const all = seen.flatMap(({ refusal, response }) => (refusal === meaning ? (response ?? []) : []));
+    return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+  };
   return Object.fromEntries(
     refusals.flatMap((refusal) => {
-      const all = seen.filter((one) => one.refusal === refusal).flatMap(({ response }) => response ?? []);
-      const distinct = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
-      return distinct.length === 0 ? [] : [[refusal, distinct.length === 1 ? distinct[0]! : distinct]];
+      // A response that fits both kinds is read as `absent`.
+      const others = [...patternsOf(null), ...(refusal === 'absent' ? patternsOf('unmet') : [])];
+      const kept = patternsOf(refusal).filter((one) => !others.some((other) => covers(one, other)));
+      return kept.length === 0 ? [] : [[refusal, kept.length === 1 ? kept[0]! : kept]];
     }),
+  );
+}
+
+function covers({ status, body = {} }: ResponsePattern, other: ResponsePattern): boolean {
+  return (
+    status === other.status && Object.entries(body).every(([path, value]) => other.body?.[path] === value)
   );
 }
 

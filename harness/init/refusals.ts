@@ -22,8 +22,10 @@ export async function proposedRefusals(
   await prober.play(
     new RefusalProbes({ profile, kinds: ['cas'], nodes: prober.entrances, reader }).play(writer),
   );
-  const learnt = [...(reader.learnt.get('cas') ?? [])].flatMap(([shape, refusal]) =>
-    refusal === null ? [] : [{ refusal, response: JSON.parse(shape) as ResponsePattern }],
-  );
-  return learnt.length === 0 ? undefined : declarationOf(learnt);
+  const seen = [...(reader.learnt.get('cas') ?? [])].map(([shape, refusal]) => ({
+    refusal,
+    response: JSON.parse(shape) as ResponsePattern,
+  }));
+  const declaration = declarationOf(seen);
+  return Object.keys(declaration).length === 0 ? undefined : declaration;
 }

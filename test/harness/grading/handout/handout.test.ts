@@ -27,6 +27,18 @@ describe('the files of a hand-out', () => {
     assert.match(readmeFor('raft', 'quorum'), /`raft`: Speed counts.* 7 s.*\n- `quorum`: Speed does not/);
   });
 
+  it('state the refusal of a cas, if the store has one', () => {
+    const rubric = { title: 'Lab', items: [{ id: 'a', title: 'A', points: 1, tests: ['write-and-read'] }] };
+    for (const model of ['raft', 'quorum']) {
+      const files = handoutFiles({ rubric, model, template: 'node', language: 'en' });
+      const stated = [
+        files['submission.json']!.includes('"refusals"'),
+        files['README.md']!.includes('409 only if'),
+      ];
+      assert.deepEqual(stated, [model === 'raft', model === 'raft']);
+    }
+  });
+
   it('reveal no hidden item or seed', () => {
     const rubric: Rubric = {
       title: 'Lab',
