@@ -102,6 +102,8 @@ const since = {
   'hastened-loops': 4,
   /** A refusal is learnt from fewer statuses and by a narrower shape, and counts under faults too (run/earlierRefusals.ts). */
   'narrow-refusals': 4,
+  /** A program's clocks are skewed only if it claims to survive that (engine/assumedSkew.ts). */
+  'claimed-skew': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

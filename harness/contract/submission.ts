@@ -22,6 +22,7 @@ export interface Manifest {
   readonly proto?: string;
   readonly durable?: boolean;
   readonly survivesPowerLoss?: boolean;
+  readonly survivesClockSkew?: boolean;
   readonly deduplicates?: boolean;
   /** Whether the network may deliver a UDP datagram twice. */
   readonly duplicates?: boolean;
@@ -110,6 +111,14 @@ export interface ApiOverrides {
 export function passesQuorumSizes(manifest: Manifest): boolean {
   const text = JSON.stringify(manifest);
   return text.includes('{option.r}') && text.includes('{option.w}');
+}
+
+/** Whether a manifest says that its program survives skewed clocks: by its field, the faults that it lists, or its kind of timestamps. */
+export function claimsClockSkew({ survivesClockSkew, statement, random, options }: Manifest): boolean {
+  if (statement?.faults?.includes('clock') === true) return true;
+  return (
+    survivesClockSkew ?? (random?.faults?.includes('clock') === true || options?.['timestamps'] !== undefined)
+  );
 }
 
 /** The `model` of a program that has none. Only test functions can test it. */

@@ -126,8 +126,6 @@ export interface System {
   survives(options: OptionValues): readonly FaultKind[];
   /** Set for a user's program that claims it. Its default runs and all profiles then have power losses. */
   readonly survivesPowerLoss?: boolean;
-  /** For a user's program: whether default runs and campaigns may skew its clocks. */
-  toleratesSkew?(options: OptionValues): boolean;
   /** The names of the faults that a user's test defines. It must survive them too. */
   readonly customFaults?: readonly string[];
   /** The faults to inject when none are named, if it chooses them itself. */

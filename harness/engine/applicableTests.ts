@@ -6,7 +6,7 @@ import { testsFor, type ProgramTraits } from '../directed/applicable.ts';
 import { openTarget } from '../targets/index.ts';
 import { planRun } from './plan.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
-import { applicableFaults } from './faultChoice.ts';
+import { describedFaults } from './faultChoice.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 
@@ -19,10 +19,10 @@ export async function applicableTests(settings: RunSettings): Promise<readonly s
 }
 
 export function traitsOf(target: SystemUnderTest, runtime: RuntimeAbilities): ProgramTraits {
-  const { model, profile, config } = planRun(target, target.settings, runtime);
+  const { model, description, profile, config } = planRun(target, target.settings, runtime);
   const { options, nodes } = config;
   const offered = target.offered ?? (Object.keys(profile.operations) as ActionKind[]);
-  const faults = applicableFaults(target, options, runtime);
+  const faults = describedFaults(target, description, runtime);
   return { model, options, nodes, profile, faults, offered };
 }
 

@@ -6,8 +6,10 @@ import { hookedFault } from '../contract/memberHooks.ts';
 import { inEnglish, joined, message, type Phrase } from '../contract/messages/index.ts';
 import type { DeclaredFault } from '../contract/schedule.ts';
 import type { OptionValues, System } from '../contract/system.ts';
+import type { SystemDescription } from '../contract/systemDescription.ts';
 import { customFault } from '../faults/custom.ts';
 import { faultNamed, faults as builtInFaults, faultsDefault, survivedBy } from '../faults/index.ts';
+import { faultsSurvived } from '../faults/survival.ts';
 import { Unsupported } from '../guests/machine.ts';
 import type { RunPlan } from '../targets/systemUnderTest.ts';
 import { choose } from '../text/choice.ts';
@@ -24,6 +26,15 @@ export function applicableFaults(
   runtime: RuntimeAbilities,
 ): readonly string[] {
   return survivedBy(target.model, options).filter((fault) => isInjectable(fault, target, runtime));
+}
+
+/** The same for a run that has been planned. */
+export function describedFaults(
+  target: Placement,
+  description: SystemDescription,
+  runtime: RuntimeAbilities,
+): readonly string[] {
+  return faultsSurvived(description).filter((fault) => isInjectable(fault, target, runtime));
 }
 
 /** The faults that a database or a user's test could have had besides `tried`, including those that must be named. */

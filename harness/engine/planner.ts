@@ -33,8 +33,9 @@ import { optionName, optionsForWorkload, sizedFor, withRegions } from '../target
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
 import { mayFailOver } from '../contract/replication.ts';
+import { assumedSurvival } from './assumedSkew.ts';
 import { withFailover, type FailoverTiming } from './failoverPlan.ts';
-import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
+import { chooseFaults, describedFaults, requireInjectable, requireMembership } from './faultChoice.ts';
 import type { readSchedule } from './scheduleFile.ts';
 import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
 import { implies } from '../verdict/levels.ts';
@@ -127,7 +128,7 @@ export function planSeeded<Model extends System>(
   const profile = target.profile(options);
   requireSupported(target, workload, options);
   const guarantee = chooseGuarantee(target, settings, workload, options);
-  const description = descriptionOf(target, { options, nodes, ...identity }, workload.name);
+  const description = descriptionOf(target, { options, nodes, ...identity }, workload.name, settings);
 
   const { faults, schedule, defaultFaults } = planFaults(target, settings, runtime, {
     ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
@@ -176,9 +177,18 @@ export function planSeeded<Model extends System>(
   };
 }
 
-function descriptionOf(target: SystemUnderTest, config: SystemConfig, workload: string): SystemDescription {
+function descriptionOf(
+  target: SystemUnderTest,
+  config: SystemConfig,
+  workload: string,
+  { revision }: PlanSettings,
+): SystemDescription {
   const claim = target.claimFor?.(config.options, workload);
-  const definition = { ...target.model, ...(claim && { claim: () => claim }) };
+  const definition = {
+    ...target.model,
+    ...(claim && { claim: () => claim }),
+    ...assumedSurvival(target, config, revision),
+  };
   return describeSystem(definition, config, target.profile(config.options));
 }
 
@@ -265,7 +275,7 @@ function planFaults(
     return { faults, schedule: scripted };
   }
 
-  const applicable = applicableFaults(target, options, runtime);
+  const applicable = describedFaults(target, decided.description, runtime);
   const mix = settings.faults === undefined ? settings.mix : undefined;
   const usual = usualFaults(
     decided.hasSituations && target.isSimulatable === true,

@@ -9,11 +9,15 @@ export interface Claimant {
   readonly description: Pick<SystemDescription, 'survives' | 'customFaults'>;
 }
 
+/** The names of the faults that it is stated to survive. */
+export function faultsSurvived({ survives, customFaults }: Claimant['description']): readonly string[] {
+  return [...faultsOf(...(survives.value ?? [])), ...customFaults];
+}
+
 export function claimsToSurvive({ config, description }: Claimant, fault: string): boolean {
-  const { survives, customFaults } = description;
   // A database or a user's test rejects the faults that do not apply to it.
-  if (config.system !== undefined || survives.value === undefined) return true;
-  return isCoveredBy([...faultsOf(...survives.value), ...customFaults], fault);
+  if (config.system !== undefined || description.survives.basis === 'unknown') return true;
+  return isCoveredBy(faultsSurvived(description), fault);
 }
 
 /** Whether the system has to recover from the run's faults. */

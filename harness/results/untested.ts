@@ -43,7 +43,7 @@ export function untestedIn(run: Run, ledger: Ledger, findings: Findings): readon
   if (run.config.test !== undefined) return [];
   return [
     ...untestedFailover(findings.failover, message('to-test-failover-by-default')),
-    ...untestedSyncs(run),
+    ...unclaimedFaults(run),
     // What a database can be given depends on its machine (engine/run.ts).
     ...(run.config.system === undefined ? untestedFaults(claimedFaults(run, ledger)) : []),
     ...untestedSituations(findings),
@@ -57,7 +57,7 @@ export function untestedBySettings(run: Run, findings: Findings): readonly Untes
     checks.length === 0 && !needsOtherObjects(level) ? [level] : [],
   );
   return [
-    ...untestedSyncs(run),
+    ...unclaimedFaults(run),
     ...untestedLevels(run, findings),
     ...(unchecked.length > 0 ? [entry('levels', unchecked.join(', '), message('to-test-levels'))] : []),
   ];
@@ -108,13 +108,21 @@ function isImpossible(fault: string, { description, defaultFaults }: Run): boole
   return usualFaults(false, claimsPowerLoss).includes(fault) && defaultFaults?.includes(fault) === false;
 }
 
-/** A kill leaves unsynced writes in place, so it says nothing about the syncs of a program that keeps its data. */
-function untestedSyncs({ config, description }: Run): readonly Untested[] {
-  if (description.durability.value !== 'crashes' || config.faults.includes(kindFaults.disks)) return [];
-  return [entry('syncs', message('untested-disk'), message('to-test-syncs'))];
+/** The faults that a program gets only if its manifest claims to survive them. */
+function unclaimedFaults({ config, description }: Run): readonly Untested[] {
+  const { faults, nodes, submission } = config;
+  const lacksSyncs = description.durability.value === 'crashes' && !faults.includes(kindFaults.disks);
+  const lacksSkew =
+    submission && !description.survives.value?.includes('clocks') && !faults.includes('clock');
+  return [
+    ...(lacksSyncs ? [entry('syncs', message('untested-disk'), message('to-test-syncs'))] : []),
+    ...(lacksSkew && nodes > 1
+      ? [entry('clocks', message('untested-clock'), message('to-test-clocks'))]
+      : []),
+  ];
 }
 
-/** The warning that says so after a pass. */
+/** A kill leaves unsynced writes in place, so a pass says nothing about the syncs of a program that keeps its data. */
 export function syncWarnings({ config, description }: Run): readonly Phrase[] {
   const { value = 'nothing' } = description.durability;
   if (config.test !== undefined || losesPower(config.faults) || value === 'nothing') return [];

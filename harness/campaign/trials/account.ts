@@ -4,7 +4,7 @@ import type { Op } from '../../contract/event.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
 import { message } from '../../contract/messages/index.ts';
 import type { KindReport, Results, Untested } from '../../contract/results.ts';
-import { applicableFaults } from '../../engine/faultChoice.ts';
+import { describedFaults } from '../../engine/faultChoice.ts';
 import { possibleAmong } from '../../faults/index.ts';
 import { untestedBySettings, untestedFailover, untestedFaults } from '../../results/untested.ts';
 import { simRuntime } from '../../simulator/abilities.ts';
@@ -43,11 +43,11 @@ export interface Account {
 
 export function seedAccount(plan: TrialPlan, history: readonly Op[], results: Results): SeedAccount {
   const { model, submission, system, workload } = results;
-  const { nodes, options, faults } = plan.config;
+  const { nodes, faults } = plan.config;
   return {
     subject: { model, workload, ...(submission !== undefined && { submission }), ...(system && { system }) },
     nodes,
-    claimed: possibleAmong(nodes, applicableFaults(plan.target, options, simRuntime)),
+    claimed: possibleAmong(nodes, describedFaults(plan.target, plan.description, simRuntime)),
     chosen: plan.profileFaults === undefined ? faults : [],
     byKind: kindReports(history).map(({ medianMs: _median, p99Ms: _p99, longestOutage, ...outcomes }) => ({
       ...outcomes,

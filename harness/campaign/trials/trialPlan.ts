@@ -184,7 +184,7 @@ function withAddedFaults<Model extends System>(
   let plan = drawn;
   if (applies('added-faults', revision)) {
     plan = withOpeningFault(plan, prng.fork('opening'));
-    if (isMixed) plan = withSkewedClocks(plan, prng.fork('skew'));
+    if (isMixed) plan = withSkewedClocks(plan, prng.fork('skew'), revision);
   }
   if (!isMixed || plan.description.durability.value !== 'power-loss') return plan;
   return withKinds(withTimedPowerLosses(plan, prng.fork('power')));

@@ -33,6 +33,7 @@ const owners: Readonly<Record<keyof Manifest, Owner>> = {
   options: 'rubric',
   durable: 'rubric',
   survivesPowerLoss: 'rubric',
+  survivesClockSkew: 'rubric',
   deduplicates: 'rubric',
   duplicates: 'rubric',
   readySeconds: 'rubric',

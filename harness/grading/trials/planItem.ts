@@ -11,6 +11,7 @@ import { textIn, type Cause, type Omission, type RubricItem, type Text } from '.
 import { inEveryLanguage, message } from '../../contract/messages/index.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import type { ProgramTraits } from '../../directed/applicable.ts';
+import { directedTestNamed, faultsIn } from '../../directed/index.ts';
 import { requireGradable } from '../../targets/submission/trust.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { conflictWith } from '../rubrics/fit.ts';
@@ -75,12 +76,21 @@ function overridesFor(
 ): Partial<Manifest> {
   const durability = crashes ? {} : { durable: false };
   // A student's own claim must not add faults. A rubric may make it for everyone.
-  const unclaimed = declared.survivesPowerLoss === true ? { survivesPowerLoss: false } : {};
-  if (teacher === undefined) return { ...unclaimed, ...durability };
+  const claims = {
+    ...(declared.survivesPowerLoss === true && { survivesPowerLoss: false }),
+    ...(declared.survivesClockSkew === true && { survivesClockSkew: false }),
+    ...(skewsClocks(item) && { survivesClockSkew: true }),
+  };
+  if (teacher === undefined) return { ...claims, ...durability };
   const { client, ...rules } = rulesFor(rubric, item);
   const adapter = client === undefined ? {} : { client: resolve(teacher.source, client) };
   const options = { ...rules.options, ...item.options };
-  return requiredFields(declared, { ...unclaimed, ...rules, ...adapter, ...durability, options }, item);
+  return requiredFields(declared, { ...claims, ...rules, ...adapter, ...durability, options }, item);
+}
+
+function skewsClocks({ tests = [], random }: RubricItem): boolean {
+  const ofTests = tests.flatMap((name) => faultsIn(directedTestNamed(name) ?? { steps: [] }));
+  return [...ofTests, ...(random?.faults ?? [])].includes('clock');
 }
 
 /** What the program offers and claims under the rubric's settings. Undefined if those are invalid, which its trials will report. */

@@ -14,7 +14,7 @@ import { clientProfileOf } from '../../client/profiles/index.ts';
 import { effectiveProfile } from './api.ts';
 import { hasPeerPlaceholder, templatesOf } from './placeholders.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import type { Manifest } from '../../contract/submission.ts';
+import { claimsClockSkew, type Manifest } from '../../contract/submission.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { NodeAccess } from '../../contract/injection.ts';
@@ -77,7 +77,7 @@ export function modelOf(manifest: Manifest, base: System): System {
   const survivesPowerLoss = isDurable && manifest.survivesPowerLoss === true;
   const claimed: FaultKind[] = [...linkFaults, 'pauses'];
   if (isDurable) claimed.push('crashes');
-  if (!mayOrderByClock(manifest, base)) claimed.push('clocks');
+  if (claimsClockSkew(manifest)) claimed.push('clocks');
   const survives = (options: OptionValues): readonly FaultKind[] => [
     // The options may give up some of them, and an assignment may ask for fewer.
     ...base
@@ -104,22 +104,11 @@ export function modelOf(manifest: Manifest, base: System): System {
       atPace(limitedClaim(claimOf(manifest, base, options), manifest.random), manifest.pace),
     survives,
     survivesPowerLoss,
-    toleratesSkew: (options) => survives(options).includes('clocks') && !mayRelyOnClocks(options),
     defaultsFor: (workload) => {
       const needed = Object.entries(base.defaultsFor?.(workload) ?? {});
       return Object.fromEntries(needed.filter(([name]) => manifest.options?.[name] === undefined));
     },
   };
-}
-
-/** Assume wall-clock timestamps, which clock faults break, unless the `timestamps` option is set. */
-function mayOrderByClock({ options = {} }: Manifest, base: System): boolean {
-  return base.options.some(({ name }) => name === 'timestamps') && options['timestamps'] === undefined;
-}
-
-/** The reference models have leases and last-writer-wins without wall clocks, but textbooks build both on synchronised ones. */
-function mayRelyOnClocks({ reads, resolve, type }: OptionValues): boolean {
-  return reads === 'lease' || resolve === 'lww' || String(type).startsWith('lww');
 }
 
 /** Siblings are claimed only if writes carry a context; without one, a write cannot resolve them. */

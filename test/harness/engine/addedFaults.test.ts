@@ -101,14 +101,32 @@ describe('skewed clocks', () => {
   const skews = async (model: string, options: object, flags = {}): Promise<boolean> =>
     (await seedsOf({ model, options, api: {} }, { profile: 'partition@3', ...flags })).some(isSkewed);
 
-  it('come in some seeds of a program whose claim needs no clocks', async () => {
+  it('come in no profile unless the program claims to survive them', async () => {
+    const hasClock = ({ config }: Plan): boolean => config.faults.includes('clock');
+    for (const { name } of simProfiles) {
+      const plans = await seedsOf({ model: 'causal', options: {}, api: {} }, { profile: `${name}@4` });
+      assert.ok(!plans.some(hasClock), name);
+    }
+    const claimed = { model: 'eventual', options: {}, api: {}, survivesClockSkew: true };
+    assert.ok((await seedsOf(claimed, { profile: 'partition@4' })).some(isSkewed));
+    assert.ok(
+      (await seedsOf(claimed, { profile: 'swarm@4' })).some((one) => hasClock(one) && !isSkewed(one)),
+    );
+  });
+
+  it('stay out of revision 3 if the manifest denies the claim', async () => {
+    const denied = { model: 'causal', options: {}, api: {}, survivesClockSkew: false };
+    assert.ok(!(await seedsOf(denied, { profile: 'partition@3' })).some(isSkewed));
+  });
+
+  it('come in some seeds of revision 3 if the claim needs no clocks', async () => {
     assert.ok(await skews('raft', {}));
     assert.ok(await skews('quorum', { timestamps: 'logical' }));
     assert.ok(await skews('eventual', { resolve: 'siblings' }));
     assert.ok(await skews('crdt', {}));
   });
 
-  it('spare leases and last-writer-wins', async () => {
+  it('spare leases and last-writer-wins in revision 3', async () => {
     assert.ok(!(await skews('raft', { reads: 'lease' })));
     assert.ok(!(await skews('quorum', {})));
     assert.ok(!(await skews('eventual', {})));

@@ -90,7 +90,10 @@ describe('what a run did not test', () => {
     const untested = untestedIn(described({ config }), {}, findings);
     assert.deepEqual(
       untested.map(({ what, how }) => [what, how]),
-      [['power loss', '"survivesPowerLoss": true in submission.json']],
+      [
+        ['power loss', '"survivesPowerLoss": true in submission.json'],
+        ['clock skew', '"survivesClockSkew": true in submission.json'],
+      ],
     );
     const results = withCoded({ warnings: [message('syncs-untested'), 'other'] });
     assert.deepEqual(withoutUntestedWarnings({ ...results, untested }).warnings, ['other']);

@@ -32,6 +32,10 @@ export const untestedMessages = {
     en: () => '"survivesPowerLoss": true in submission.json',
     es: () => '"survivesPowerLoss": true en submission.json',
   }),
+  'to-test-clocks': entry({
+    en: () => '"survivesClockSkew": true in submission.json',
+    es: () => '"survivesClockSkew": true en submission.json',
+  }),
   'to-test-failover-one-writer': entry({
     en: () => 'remove "writes" from "api", if another node can take over',
     es: () => 'quita "writes" de "api", si otro nodo puede tomar el relevo',

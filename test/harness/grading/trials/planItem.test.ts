@@ -53,6 +53,26 @@ describe('the plan of an item', () => {
     assert.match(demanded.program.rules ?? '', /"survivesPowerLoss":true/);
   });
 
+  it('claims to survive clock skew where the item has it, whatever the student claims', () => {
+    const rubric: Rubric = {
+      title: 'Lab',
+      model: 'eventual',
+      items: [
+        { id: 'clocks', title: 'Clocks', points: 1, tests: ['clock-decides'] },
+        { id: 'faults', title: 'Faults', points: 1, random: {} },
+      ],
+    };
+    const claimsIn = (survivesClockSkew: boolean) => {
+      submit({ model: 'eventual', survivesClockSkew });
+      const plans = rubric.items.map((item) => planItem({ folder: ana(), rubric }, item, 'netns'));
+      return plans.map(
+        ({ program }) => JSON.parse(program.rules ?? '{}').survivesClockSkew ?? survivesClockSkew,
+      );
+    };
+    assert.deepEqual(claimsIn(true), [true, false]);
+    assert.deepEqual(claimsIn(false), [true, false]);
+  });
+
   describe('for a manifest that was written for another model or size', () => {
     const ports = [5001, 5002, 5003];
     const rubricOf = (rules: Partial<Rubric>, test = 'write-and-read'): Rubric => ({

@@ -50,7 +50,7 @@ export function play(settings: RunSettings, only?: string, isLive = false): Play
 /** Real nodes show the extent of their logs, and simulated ones only their commit index. The extent follows from that and the options. */
 function liveRun(options: RunnerOptions) {
   const run = new Runner({ ...options, isLive: true });
-  const { watch } = run['progress'];
+  const { watch } = run['parts'].progress;
   const every = Number(options.config.options.snapshotEntries);
   const onView = (node: NodeId, view: NodeView) => {
     const lastIndex = view.commit ?? 0;
