@@ -36,6 +36,7 @@ export const counter: Workload = {
   entails: {
     // A replica must count every update that it acknowledged, and none that was never requested.
     own: [counterBounds(counterSpec)],
+    'own-eventually': [counterBounds(counterSpec, { scope: 'none' })],
     linearizable: [counterBounds(counterSpec, { scope: 'global' })],
   },
 };

@@ -15,8 +15,11 @@ export interface Claim extends Coded {
   readonly converges?: ConvergenceTiming;
   /** Once the faults are over, every member gets every committed write, whether or not it serves reads. */
   readonly catchesUp?: true;
-  /** A node's responses always reflect the writes that it has acknowledged, whatever the state of other nodes. */
-  readonly showsOwn?: true;
+  /**
+   * A node's responses always reflect the writes that it has acknowledged, whatever the state of other nodes. With `eventually`,
+   * they need do so only by the deadline of `converges`, as for a user's program, which may apply its updates in batches.
+   */
+  readonly showsOwn?: true | 'eventually';
   /**
    * Concurrent writes are kept as siblings. A write replaces the values that its client had seen, as identified by
    * the context that the client passes back.

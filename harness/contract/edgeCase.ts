@@ -33,4 +33,6 @@ export type PlayedCase = {
   readonly spec: string;
   readonly key?: string;
   readonly steps: readonly PlayedStep[];
+  /** Set if a wrong read was repeated for this long. Only the last attempt of each is a step. */
+  readonly waitedMs?: number;
 };

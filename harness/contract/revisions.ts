@@ -104,6 +104,8 @@ const since = {
   'narrow-refusals': 4,
   /** A program's clocks are skewed only if it claims to survive that (engine/assumedSkew.ts). */
   'claimed-skew': 4,
+  /** An edge case repeats a read that the claim allows to be stale (run/edgeCases.ts). */
+  'repeated-edge-reads': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

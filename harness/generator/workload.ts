@@ -105,10 +105,12 @@ export interface Workload {
   readonly always: readonly Checker[];
   /**
    * Checkers for what a level implies for this data type. Each runs when its level, or a stronger one, is checked.
-   * Those under `own` run if nodes claim to reflect the writes that they acknowledged themselves; those under
-   * `siblings` run if concurrent values are claimed to coexist until a client has seen them.
+   * Those under `own` run if nodes claim to reflect the writes that they acknowledged themselves, and those under
+   * `own-eventually` if they may take time to. Those under `siblings` run if concurrent values are claimed to coexist until a client has seen them.
    */
-  readonly entails?: Readonly<Partial<Record<Guarantee | 'own' | 'siblings', readonly Checker[]>>>;
+  readonly entails?: Readonly<
+    Partial<Record<Guarantee | 'own' | 'own-eventually' | 'siblings', readonly Checker[]>>
+  >;
   /** The name of the sequential spec for its operations. */
   readonly spec: string;
   /** Set if a user's function takes the place of the operations. Only `always` is then checked. */

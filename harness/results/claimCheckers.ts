@@ -82,11 +82,10 @@ function entailedBy(
   { showsOwn, siblings }: Claimed,
 ): readonly Checker[] {
   const isImplied = (weaker: Guarantee): boolean => levels.some((level) => implies(level, weaker));
-  // `showsOwn` and `siblings` apply only to claims that imply convergence.
-  const own = showsOwn === true && isImplied('convergence') ? (entails.own ?? []) : [];
-  const ofSiblings = siblings === true && isImplied('convergence') ? (entails.siblings ?? []) : [];
-  const ofLevels = guarantees.filter(isImplied).flatMap((level) => entails[level] ?? []);
+  const own = showsOwn && entails[showsOwn === true ? 'own' : 'own-eventually'];
+  const ofReplicas = isImplied('convergence') ? [own, siblings && entails.siblings] : [];
+  const ofLevels = guarantees.filter(isImplied).map((level) => entails[level]);
   // A level may entail a stricter form of a weaker level's checker. `guarantees` lists stronger levels first.
-  const all = [...own, ...ofSiblings, ...ofLevels];
+  const all = [...ofReplicas, ...ofLevels].flatMap((checkers) => checkers ?? []);
   return all.filter(({ name }, at) => all.findIndex((one) => one.name === name) === at);
 }

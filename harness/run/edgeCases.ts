@@ -33,7 +33,9 @@ const retryMs = 500;
 /** A case that the claim defines, and the only node to ask, if it defines it only there. */
 interface Question {
   readonly edgeCase: EdgeCase;
-  readonly node: NodeId | undefined;
+  readonly node?: NodeId | undefined;
+  /** How long that node may take to show its own write. */
+  readonly lagMs: number;
 }
 
 export function* edgeCases(run: FinishedRun, options: RunnerOptions): Iterable<Step> {
@@ -42,8 +44,9 @@ export function* edgeCases(run: FinishedRun, options: RunnerOptions): Iterable<S
   const questions = questionsOf(run, options);
   if (questions.length === 0) return;
   const player = new Player(run);
+  const limitMs = questions.reduce((sum, { lagMs }) => sum + lagMs, timings.finalReadsTimeoutMs);
   yield {
-    ...scriptStep(player.playAll(questions), port.inMs(timings.finalReadsTimeoutMs)),
+    ...scriptStep(player.playAll(questions), port.inMs(limitMs)),
     onExited: (node, why) => run.warn(exitWarning(node, why)),
     isEpilogue: true,
   };
@@ -69,17 +72,24 @@ function isServing({ history, clients, progress, hasFinalReads, isAllDown }: Fin
 }
 
 /** The cases whose results follow both from the claim and from the levels that are checked. */
-function questionsOf(run: FinishedRun, { description: { claim } }: RunnerOptions): readonly Question[] {
+function questionsOf(
+  run: FinishedRun,
+  { description: { claim }, revision }: RunnerOptions,
+): readonly Question[] {
   const { workload, clients, levels, roster } = run;
   // A write may leave earlier values as siblings, which no spec describes.
   if (claim.siblings === true) return [];
   const isDefined = (premises: readonly EdgeCasePremise[], showsOwn: boolean): boolean =>
     isDefinedBy(premises, claim.guarantees, showsOwn) && isDefinedBy(premises, levels, showsOwn);
-  const showsOwn = claim.showsOwn === true && !roster.isProxied;
-  const [firstNode] = nodesOf(clients.workloadOptions);
+  const showsOwn = claim.showsOwn !== undefined && !roster.isProxied;
+  const mayLag = claim.showsOwn === 'eventually' && applies('repeated-edge-reads', revision);
+  const atOneNode = {
+    node: nodesOf(clients.workloadOptions)[0],
+    lagMs: mayLag ? claim.converges!.deadlineMs : 0,
+  };
   return (workload.edgeCases ?? [])
     .filter((edgeCase) => edgeCase.canAsk(clients.service) && isDefined(edgeCase.definedBy, showsOwn))
-    .map((edgeCase) => ({ edgeCase, node: isDefined(edgeCase.definedBy, false) ? undefined : firstNode }));
+    .map((edgeCase) => ({ edgeCase, ...(isDefined(edgeCase.definedBy, false) ? { lagMs: 0 } : atOneNode) }));
 }
 
 class Player {
@@ -106,31 +116,37 @@ class Player {
   }
 
   /** Plays a case on an unused key, up to the first step that is wrong or has no usable outcome. */
-  private *attempt({ edgeCase, node }: Question): Waits {
+  private *attempt({ edgeCase, node, lagMs }: Question): Waits {
     const { name, definedBy } = edgeCase;
-    const spec = specOfWorkload(this.run.workload)!;
+    const { port, workload } = this.run;
+    const spec = specOfWorkload(workload)!;
     const { setup, steps } = edgeCase.script(this.keyNumber);
     this.keyNumber += numbersPerAttempt;
     const played: PlayedStep[] = [];
     let session: Op['process'] | undefined;
-    for (const step of [...setup, ...steps]) {
+    for (const [at, step] of [...setup, ...steps].entries()) {
       const { expects, ...operation } = step;
-      const completion = yield* this.ask({ ...operation, thread: 0, ...(node && { node }) });
-      session ??= completion.process;
-      const isUsable = completion.type === 'ok' || (completion.type === 'fail' && expects !== undefined);
-      if (!isUsable || completion.process !== session) return;
-      played.push(playedStepOf(step, completion));
-      const isWrong = orElse(() => firstWrongStep(spec, played) !== undefined, undefined);
+      const deadlineNs = port.inMs(lagMs);
+      let isWrong: boolean | undefined;
+      do {
+        if (isWrong === true) yield* this.pause(retryMs);
+        const completion = yield* this.ask({ ...operation, thread: 0, ...(node && { node }) });
+        session ??= completion.process;
+        const isUsable = completion.type === 'ok' || (completion.type === 'fail' && expects !== undefined);
+        if (!isUsable || completion.process !== session) return;
+        played[at] = playedStepOf(step, completion);
+        isWrong = orElse(() => firstWrongStep(spec, played) !== undefined, undefined);
+      } while (isWrong === true && step.f === 'read' && port.nowNs < deadlineNs);
       if (isWrong === false) continue;
       // The spec throws for a result of the wrong type, which may be the mapping's fault.
-      if (isWrong === undefined || played.length <= setup.length) return;
-      const { key } = step;
+      if (isWrong === undefined || at < setup.length) return;
+      const details = { ...(step.key !== undefined && { key: step.key }), steps: played };
       this.violated.push({
         name,
         definedBy,
         spec: spec.name,
-        ...(key !== undefined && { key }),
-        steps: played,
+        ...details,
+        ...(lagMs > 0 && { waitedMs: lagMs }),
       });
       break;
     }

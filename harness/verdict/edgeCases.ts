@@ -2,6 +2,7 @@
 import { fieldsOf, isObject, type Json } from '../base/json.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { conclude } from '../checkers/conclude.ts';
+import type { Claim } from '../contract/claim.ts';
 import {
   edgeCaseNames,
   type EdgeCasePremise,
@@ -41,16 +42,22 @@ export function firstWrongStep(spec: SequentialSpec, steps: readonly PlayedStep[
   return undefined;
 }
 
-/** Counts only the cases whose results these levels define. */
-export function edgeCases(levels: readonly Guarantee[], showsOwn = false): Checker {
+/** Counts only the cases whose results these levels define. Runs of revision 3 did not wait for a node that may lag. */
+export function edgeCases(levels: readonly Guarantee[], showsOwn?: Claim['showsOwn']): Checker {
+  const isProof = ({ definedBy, waitedMs }: PlayedCase): boolean =>
+    isDefinedBy(definedBy, levels, showsOwn === true || waitedMs !== undefined);
   return {
     name: 'edge-cases',
     ...withCoded({ meaning: message('checks-edge-cases') }),
     evidence: ['success'],
     ignoresOperations: true,
     check: (history) => {
-      const defined = casesIn(history).filter(({ definedBy }) => isDefinedBy(definedBy, levels, showsOwn));
-      return conclude(defined.flatMap(anomaliesOf), {});
+      const defined = casesIn(history).filter(({ definedBy }) =>
+        isDefinedBy(definedBy, levels, showsOwn !== undefined),
+      );
+      const early = defined.find((played) => !isProof(played));
+      const doubt = early && message('edge-case-read-early', { rule: message(`edge-rule.${early.name}`) });
+      return conclude(defined.filter(isProof).flatMap(anomaliesOf), {}, doubt);
     },
   };
 }
@@ -82,16 +89,18 @@ function isPlayedCase(value: Json): value is PlayedCase {
 }
 
 /** At most one. */
-function anomaliesOf({ name, spec: specName, key, steps }: PlayedCase): readonly Anomaly[] {
+function anomaliesOf({ name, spec: specName, key, steps, waitedMs }: PlayedCase): readonly Anomaly[] {
   const spec = specNamed(specName);
   const at = spec && firstWrongStep(spec, steps);
   if (at === undefined) return [];
-  const explanation = message('edge-case-violated', {
+  const violation = message('edge-case-violated', {
     rule: message(`edge-rule.${name}`),
     where: key === undefined ? message('on-unused-keys') : message('on-unused-key', { key }),
     before: joined(steps.slice(0, at).map(describeStep), '; '),
     wrong: describeStep(steps[at]!),
   });
+  const explanation =
+    waitedMs === undefined ? violation : message('edge-case-waited', { violation, seconds: waitedMs / 1000 });
   return [withCoded({ kind: name, ops: [], explanation, ...(key !== undefined && { key }) })];
 }
 

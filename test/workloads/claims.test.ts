@@ -1,4 +1,4 @@
-/** The checks that a claim entails for bank, inventory, queue and kafka, on small histories. */
+/** The checks that a claim entails for bank, counter, inventory, queue and kafka, on small histories. */
 import assert from 'node:assert/strict';
 import type { Json } from '../../harness/base/json.ts';
 import { nodeBudget } from '../../harness/checkers/budget.ts';
@@ -15,6 +15,7 @@ import { checkRun } from '../../harness/results/checkRun.ts';
 import { claimPlan } from '../../harness/results/claimPlan.ts';
 import { runChecks } from '../../harness/verdict/runChecks.ts';
 import { bank } from '../../workloads/bank.ts';
+import { counter } from '../../workloads/counter.ts';
 import { inventory } from '../../workloads/inventory.ts';
 import { kafka } from '../../workloads/kafka.ts';
 import { queue } from '../../workloads/queue.ts';
@@ -179,5 +180,22 @@ describe('a search that gives up', () => {
     const campaign = unionOf(unionOf(checkedIn(hard), checkedIn(easy)), checkedIn(easy));
     assert.deepEqual(campaign.checks, ['bank', 'snapshot-isolation']);
     assert.deepEqual(campaign.gaveUp, ['follows-spec']);
+  });
+});
+
+describe('a replicated counter', () => {
+  const after = (read: number, showsOwn: true | 'eventually'): string[] =>
+    violated(counter, { guarantees: ['convergence'], showsOwn }, [
+      ['add', 3],
+      ['read', null, read],
+      ['read', null, 3],
+    ]);
+
+  it('may miss its own increment only if it claims to show it eventually', () => {
+    assert.deepEqual([after(0, true), after(0, 'eventually')], [['replica-counter-bounds'], []]);
+  });
+
+  it('never counts more than was attempted', () => {
+    assert.deepEqual(after(4, 'eventually'), ['replica-counter-bounds']);
   });
 });

@@ -5,7 +5,7 @@
  *     acknowledged increments − attempted decrements ≤ value ≤ attempted increments − acknowledged decrements
  *
  * For a replicated counter, only acknowledgements from the replica being read count, since other updates may still be
- * in flight. These weaker bounds hold at every consistency level, so they are the default.
+ * in flight. These weaker bounds are the default. A replica that applies its updates late is bound only by the attempts.
  */
 import { isPhrase, message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -19,12 +19,14 @@ import { objectChecker } from './objectChecker.ts';
 import { nodeOf } from './rows.ts';
 import { stocksOf, type Stock } from './stocks.ts';
 
+type Scope = 'replica' | 'global' | 'none';
+
 export interface CounterOptions {
   readonly initial?: Json;
   /**
-   * Which acknowledgements constrain a read: those from the replica that serves it, or all, as under linearizability.
+   * Which acknowledgements constrain a read: those from the replica that serves it, all, as under linearizability, or none.
    */
-  readonly scope?: 'replica' | 'global';
+  readonly scope?: Scope;
 }
 
 /** Checks counters and inventories. O(n log n) in operations. */
@@ -45,22 +47,30 @@ export function counterBounds(spec: SequentialSpec, options: CounterOptions = {}
   });
 }
 
-function checkStock(history: History, stock: Stock, scope: 'replica' | 'global', findings: Findings): void {
+function checkStock(history: History, stock: Stock, scope: Scope, findings: Findings): void {
   const { start, end } = history.operations;
   const bounds = new StockBounds(history, stock);
   stock.reads.forEach((row, at) => {
     const [from, to] = [start[row] ?? 0, end[row] ?? 0];
     const node = nodeOf(history, row);
-    const allowed = scope === 'global' ? bounds.everywhere(from, to) : bounds.at(node, from, to);
+    const allowed =
+      scope === 'none'
+        ? bounds.atAnyReplica(to)
+        : scope === 'global'
+          ? bounds.everywhere(from, to)
+          : bounds.at(node, from, to);
     const value = stock.seen[at] ?? 0;
     if (value >= allowed.least && value <= allowed.most) return;
     const place = scope === 'global' || node < 0 ? '' : ` at ${history.events.nodeNames.get(node)}`;
-    findings.add(
-      'out-of-bounds',
-      [row],
-      (read) => `${read} returned ${value}, ${explainBound(value, allowed, place)}`,
-    );
+    const why = scope === 'none' ? explainAttempts(value, allowed) : explainBound(value, allowed, place);
+    findings.add('out-of-bounds', [row], (read) => `${read} returned ${value}, ${why}`);
   });
+}
+
+function explainAttempts(value: number, { least, most }: Bounds): string {
+  return value < least
+    ? `but the counter was at least ${least}, even if every attempted decrement took effect and no increment`
+    : `but the counter was at most ${most}, even if every attempted increment took effect and no decrement`;
 }
 
 function explainBound(value: number, { least, most }: Bounds, place: string): string {

@@ -113,14 +113,15 @@ export function modelOf(manifest: Manifest, base: System): System {
 
 /** Siblings are claimed only if writes carry a context; without one, a write cannot resolve them. */
 function claimOf(manifest: Manifest, base: System, options: OptionValues): Claim {
-  const { siblings, ...claim } = isProxied(manifest) ? claimBehindProxy(base, options) : base.claim(options);
+  const { siblings, showsOwn, ...claim } = isProxied(manifest)
+    ? claimBehindProxy(base, options)
+    : base.claim(options);
   const { contexts = {}, operations } = profileOf(manifest, base, options);
   const keyContexts = Object.keys(contexts).filter((name) => contexts[name]?.scope === 'key');
   const write = JSON.stringify(operations.write ?? null);
   const writesCarryContext = keyContexts.some((name) => write.includes(`{context.${name}}`));
-  return siblings === true && writesCarryContext && manifest.client === undefined
-    ? { ...claim, siblings }
-    : claim;
+  const hasSiblings = siblings === true && writesCarryContext && manifest.client === undefined;
+  return { ...claim, ...(hasSiblings && { siblings }), ...(showsOwn && { showsOwn: 'eventually' }) };
 }
 
 /** Replicas are not called diverged before the program's slowest timer has had several turns. */

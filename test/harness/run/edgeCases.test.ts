@@ -18,7 +18,7 @@ import { modelNamed } from '../../../nodes/index.ts';
 import { releaseByAnother, transferToSelf } from '../../../workloads/edgeCases.ts';
 import { workloadNamed, workloads } from '../../../workloads/index.ts';
 import { timedCampaignOf } from '../../timedCampaign.ts';
-import { alteredRun, type Alter, type AlteredRun } from './alteredRun.ts';
+import { alteredRun, type Alter, type AlteredRun, type Exchange } from './alteredRun.ts';
 
 type Invocation = Parameters<Workload['action']>[0];
 /** Makes a correct system look flawed: returns the operation that it gets instead, if any. */
@@ -203,6 +203,47 @@ describe('edge cases', () => {
       fieldsOf(request.body ?? null)['key'] === 'k1000000' ? { kind: 'timeout' } : undefined;
     const { results } = runOf('raft', 'register', { alter, flaw: dropsRepeated('write') });
     assert.equal(results.checkers['edge-cases']?.anomalies[0]?.key, 'k1000010');
+  });
+
+  describe('of a set that may show its own writes late', () => {
+    const crdt = modelNamed('crdt')!;
+    const lagging: typeof crdt = {
+      ...crdt,
+      claim: (values) => ({ ...crdt.claim(values), showsOwn: 'eventually' }),
+    };
+    const empty = { kind: 'answer', status: 200, body: { value: [], elements: [] } } as const;
+
+    /** Each read shows the set as it was `lagMs` before. */
+    function runWithLag(lagMs: number, revision: number, flaw: Flaw = () => false): AlteredRun {
+      const reads: Exchange[] = [];
+      const alter: Alter = (exchange) => {
+        if (!isEdge(exchange.request.path) || exchange.request.method !== 'GET') return undefined;
+        reads.push(exchange);
+        // Before revision 4 a stale read in the setup only starts the case again.
+        if (revision < 4 && reads.length < 3) return undefined;
+        return reads.findLast(({ nowMs }) => nowMs <= exchange.nowMs - lagMs)?.outcome ?? empty;
+      };
+      const workload = flawed(workloadNamed('set')!, flaw);
+      const changes = { timeLimitSeconds: 1.5, rate: 30 };
+      return alteredRun(lagging, workload, changes, alter, { asksEdgeCases: true, revision });
+    }
+
+    it('wait for each read', () => {
+      const { results, runner } = runWithLag(2000, 4);
+      assert.deepEqual([results.valid, runner.caveats], [true, []]);
+    });
+
+    it('convict a read that stays wrong until the deadline', () => {
+      const run = runWithLag(100, 4, dropsRepeated('add'));
+      assert.deepEqual(kindsIn(run), ['added-again']);
+      assert.match(run.results.reasons[0]!, /repeated for 10 s/);
+    });
+
+    it('are undecided by a single stale read of revision 3', () => {
+      const { results } = runWithLag(2000, 3);
+      assert.equal(results.valid, 'unknown');
+      assert.match(results.reasons.join(), /may only have been stale/);
+    });
   });
 
   it('only warn if their keys do not work', () => {

@@ -46,6 +46,18 @@ export const edgeCaseMessages = {
     es: ({ rule, where, before, wrong }) =>
       `la última de estas operaciones tiene un resultado imposible: ${before}; ${wrong}. Un solo cliente las ejecutó una a una ${where}, tras las lecturas finales. Todas tuvieron éxito, salvo que se indique que fallaron. O bien un nodo respondió con un estado desactualizado, o bien incumple la regla de que ${rule}.`,
   }),
+  'edge-case-waited': entry<Texts<'violation'> & { seconds: number }>({
+    en: ({ violation, seconds }) =>
+      `${violation} The last read was repeated for ${seconds} s, the time that replicas have to converge.`,
+    es: ({ violation, seconds }) =>
+      `${violation} La última lectura se repitió durante ${seconds} s, el tiempo que tienen las réplicas para converger.`,
+  }),
+  'edge-case-read-early': entry<Texts<'rule'>>({
+    en: ({ rule }) =>
+      `one read did not show that ${rule}, but it may only have been stale, which the claim allows. A run of the newest revision repeats that read`,
+    es: ({ rule }) =>
+      `una lectura no mostró que ${rule}, pero quizá solo estaba desactualizada, lo que la garantía permite. Una ejecución de la revisión más reciente repite esa lectura`,
+  }),
   'edge-case-untested': entry<Texts<'rule'>>({
     en: ({ rule }) =>
       `could not test that ${rule}: the operations that try it after the final reads kept failing, or their unused key did not work. Check how the system handles that input`,

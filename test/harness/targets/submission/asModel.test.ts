@@ -87,6 +87,11 @@ describe('a submission as a model', () => {
     assert.equal(eventual.claim(optionsOf(eventual)).showsOwn, undefined);
   });
 
+  it('need not show its own writes at once, as the reference CRDT does', () => {
+    const crdt = submitted('crdt', {});
+    assert.equal(crdt.claim(optionsOf(crdt)).showsOwn, 'eventually');
+  });
+
   it('gets only the faults that can be injected and that it claims to survive', () => {
     const fullyInstalled = { ...processRuntime, whyNotHere: () => undefined };
     const survives = (more: Partial<Manifest>, model = 'eventual'): readonly string[] => {
