@@ -15,6 +15,7 @@ import { errorKind } from '../contract/errors.ts';
 import { refusals, type AssumedRefusal, type Refusal } from '../contract/event.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { encodeError, returnedFalse } from '../contract/operationError.ts';
+import { applies } from '../contract/revisions.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import { successStatuses, textOf, type AttemptOutcome } from './outcome.ts';
 import { callsUserCode } from './profile.ts';
@@ -208,7 +209,9 @@ function isClassified(operation: ApiOperation | undefined, { status, body = null
 export function quotationOf(profile: ApiProfile, { kind }: Action, response: Answer): string {
   const said = fieldsOf(response.body)['error'] ?? wholeBodyOf(response);
   if (callsUserCode(profile) && response.status < 300) return returnedFalse(kind);
-  // A user's operations have no status.
-  if (profile.name === 'operations') return encodeError({ code: 'rejected', why: textOf(said) });
+  // A user's operations have no status, and neither have Maelstrom's errors.
+  const isMaelstrom = profile.isTranslated === true && !callsUserCode(profile);
+  if (profile.name === 'operations' || (isMaelstrom && applies('maelstrom-refusals', profile.revision)))
+    return encodeError({ code: 'rejected', why: textOf(said) });
   return `${response.status} ${textOf(said)}`.trim();
 }

@@ -106,6 +106,8 @@ const since = {
   'claimed-skew': 4,
   /** An edge case repeats a read that the claim allows to be stale (run/edgeCases.ts). */
   'repeated-edge-reads': 4,
+  /** A Maelstrom program's refusal is recorded without the status that its client makes up. */
+  'maelstrom-refusals': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -188,7 +188,7 @@ describe("the errors 20 and 22 of Maelstrom's lin-kv", () => {
   const warning = /Maelstrom may pass this program: it does not check whether an error 20 or 22 is true/;
 
   it('fail a run if they are false, with a warning', async () => {
-    const refused: Partial<Op> = { type: 'fail', error: '409 precondition-failed', refusal: 'unmet' };
+    const refused: Partial<Op> = { type: 'fail', error: 'precondition-failed', refusal: 'unmet' };
     const cas = await afterWrite({ f: 'cas', input: [1, 2] }, refused);
     for (const results of [cas, await afterWrite({ f: 'read', output: null })]) {
       assert.equal(results.valid, false);

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import type { Json, JsonObject } from '../../../../harness/base/json.ts';
+import { toWire } from '../../../../harness/client/profile.ts';
+import { quotationOf } from '../../../../harness/client/refusals.ts';
+import type { Action } from '../../../../harness/contract/action.ts';
+import { profileOf } from '../../../../harness/targets/maelstrom/asSystem.ts';
 import { MaelstromClients, type Call } from '../../../../harness/targets/maelstrom/clients.ts';
 import { dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
 
@@ -58,5 +62,19 @@ describe("Maelstrom's log consumers", () => {
     for (const key of ['k1', 'k2', 'k3', 'k4', 'k5']) poll(key, 0, {});
     const call = clients.call(n0, { method: 'POST', path: '/list_committed_offsets', body: { key: 'k9' } });
     assert.deepEqual([sender(call), call.request.body['keys']], ['c1/1', ['2', '3', '4', '5', '9']]);
+  });
+});
+
+describe("a Maelstrom program's refusal", () => {
+  it('is quoted without a status, except in revision 3', () => {
+    const dialect = dialects.find(({ name }) => name === 'lin-kv')!;
+    const cas: Action = { kind: 'cas', key: 'k1', from: 1, to: 2 };
+    const quotations = [4, 3].map((revision) => {
+      const profile = { ...profileOf(dialect), revision };
+      const call = new MaelstromClients(dialect, 1).call(nodeId(0), toWire(profile, cas));
+      const outcome = call.finish({ body: { type: 'error', code: 22 } });
+      return outcome.kind === 'answer' && quotationOf(profile, cas, outcome);
+    });
+    assert.deepEqual(quotations, ['precondition-failed', '409 precondition-failed']);
   });
 });
