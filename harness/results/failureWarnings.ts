@@ -9,6 +9,7 @@ import { storedPhrase } from '../contract/messages/stored.ts';
 import { isCrashSymptom, withoutStatus } from '../contract/operationError.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
+import { truncate } from '../text/truncate.ts';
 
 interface Failures {
   /** The first invocation of this kind. */
@@ -24,7 +25,6 @@ export type PrintedBy = (
   timeNs: number,
 ) => { readonly stdout: readonly string[]; readonly stderr: readonly string[] } | undefined;
 
-const errorLengthMax = 200;
 const errorsMax = 5;
 
 /**
@@ -122,8 +122,4 @@ function errorIn(printed: ReturnType<PrintedBy>): string | undefined {
 function describeError(error: string): Phrase {
   if (/^2\d\d$/.test(error)) return message('only-200', { status: error });
   return /^\d{3}$/.test(error) ? `HTTP ${error}` : storedPhrase(truncate(error));
-}
-
-function truncate(text: string): string {
-  return text.length > errorLengthMax ? `${text.slice(0, errorLengthMax)} …` : text;
 }

@@ -1,6 +1,6 @@
-/** Adds a failure inside the cluster to the verdict on a history, and takes it out again. */
+/** Adds warnings or a failure inside the cluster to the verdict on a history, and takes a failure out again. */
 import { faultEventsIn } from '../contract/faultEvent.ts';
-import { inEnglish, phrase, phraseOf, withCoded } from '../contract/messages/index.ts';
+import { inEnglish, phrase, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { InternalFailure, Results } from '../contract/results.ts';
 import { worst } from '../contract/verdict.ts';
@@ -8,6 +8,10 @@ import { exitWarning, problemWarning } from '../faults/faultReports.ts';
 import { decidingVerdicts } from './standing.ts';
 
 type Judged = Pick<Results, 'valid' | 'reasons' | 'internalFailure'>;
+
+export function withWarnings(results: Results, added: readonly Phrase[]): Results {
+  return added.length === 0 ? results : withCoded({ ...results, warnings: [...results.warnings, ...added] });
+}
 
 export function withFailure<T extends Judged>(results: T, failure: InternalFailure | null): T {
   if (failure === null) return results;

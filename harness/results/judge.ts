@@ -21,7 +21,7 @@ import { History } from '../history/columns/history.ts';
 import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
 import { areNegligible, unexplainedFailure, withDisturbances } from './disturbed.ts';
 import { injectedFaults } from './evidence/faults.ts';
-import { withFailure, withoutRestartWarnings } from './internalFailure.ts';
+import { withFailure, withoutRestartWarnings, withWarnings } from './internalFailure.ts';
 import { withMaelstromRules } from './maelstrom/rules.ts';
 import { withLoadWarning } from './traffic.ts';
 import { syncWarnings } from './untested.ts';
@@ -66,14 +66,7 @@ function judgeRecord(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort):
   if (recorded.problem !== undefined) return untested(plan, recorded, recorded.problem, effort);
   const { results, outcome } = checkHistory(plan, recorded, effort);
   const observed = withoutDoubtOfPass(withObservations(results, plan, recorded));
-  return { results: withLimitsOfPass(observed, plan), outcome };
-}
-
-function withLimitsOfPass(results: Results, plan: JudgedPlan): Results {
-  const limits = results.valid === true ? syncWarnings(plan) : [];
-  return limits.length === 0
-    ? results
-    : withCoded({ ...results, warnings: [...results.warnings, ...limits] });
+  return { results: withWarnings(observed, observed.valid === true ? syncWarnings(plan) : []), outcome };
 }
 
 /** After a violation, it does not matter that a stall could have passed. */
@@ -89,13 +82,9 @@ function withObservations(ofHistory: Results, plan: JudgedPlan, recorded: Record
   const checked = withoutRestartWarnings(withSamples(ofHistory, recorded), recorded);
   const observed =
     failure?.kind === stallKind && checked.valid === false
-      ? withCoded({
-          ...checked,
-          warnings: [
-            ...checked.warnings,
-            message('also-stalled', { explanation: phraseOf(failure, failure.explanation) }),
-          ],
-        })
+      ? withWarnings(checked, [
+          message('also-stalled', { explanation: phraseOf(failure, failure.explanation) }),
+        ])
       : withFailure(checked, failure);
   const results = withMaelstromRules(observed, plan.config, recorded);
   if (linkCounts === undefined && plan.isMeasured !== true) return results;

@@ -72,21 +72,17 @@ function isServing({ history, clients, progress, hasFinalReads, isAllDown }: Fin
 }
 
 /** The cases whose results follow both from the claim and from the levels that are checked. */
-function questionsOf(
-  run: FinishedRun,
-  { description: { claim }, revision }: RunnerOptions,
-): readonly Question[] {
+function questionsOf(run: FinishedRun, { description, revision }: RunnerOptions): readonly Question[] {
   const { workload, clients, levels, roster } = run;
+  const { claim } = description;
   // A write may leave earlier values as siblings, which no spec describes.
   if (claim.siblings === true) return [];
   const isDefined = (premises: readonly EdgeCasePremise[], showsOwn: boolean): boolean =>
     isDefinedBy(premises, claim.guarantees, showsOwn) && isDefinedBy(premises, levels, showsOwn);
   const showsOwn = claim.showsOwn !== undefined && !roster.isProxied;
   const mayLag = claim.showsOwn === 'eventually' && applies('repeated-edge-reads', revision);
-  const atOneNode = {
-    node: nodesOf(clients.workloadOptions)[0],
-    lagMs: mayLag ? claim.converges!.deadlineMs : 0,
-  };
+  const [node] = nodesOf(clients.workloadOptions);
+  const atOneNode = { node, lagMs: mayLag ? claim.converges!.deadlineMs : 0 };
   return (workload.edgeCases ?? [])
     .filter((edgeCase) => edgeCase.canAsk(clients.service) && isDefined(edgeCase.definedBy, showsOwn))
     .map((edgeCase) => ({ edgeCase, ...(isDefined(edgeCase.definedBy, false) ? { lagMs: 0 } : atOneNode) }));
@@ -140,14 +136,9 @@ class Player {
       if (isWrong === false) continue;
       // The spec throws for a result of the wrong type, which may be the mapping's fault.
       if (isWrong === undefined || at < setup.length) return;
-      const details = { ...(step.key !== undefined && { key: step.key }), steps: played };
-      this.violated.push({
-        name,
-        definedBy,
-        spec: spec.name,
-        ...details,
-        ...(lagMs > 0 && { waitedMs: lagMs }),
-      });
+      const key = step.key !== undefined && { key: step.key };
+      const wait = lagMs > 0 && { waitedMs: lagMs };
+      this.violated.push({ name, definedBy, spec: spec.name, ...key, steps: played, ...wait });
       break;
     }
     this.judged.add(edgeCase);

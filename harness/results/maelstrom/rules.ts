@@ -10,7 +10,7 @@ import { isUnanswered, withoutStatus } from '../../contract/operationError.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import type { InternalFailure, Results } from '../../contract/results.ts';
 import { exactText } from '../../text/exactJson.ts';
-import { withFailure } from '../internalFailure.ts';
+import { withFailure, withWarnings } from '../internalFailure.ts';
 import { unshownCommitWarnings } from './commits.ts';
 import { finalReadsIn, type FinalReads } from './finalReads.ts';
 import { untriedWarnings } from './untried.ts';
@@ -37,11 +37,6 @@ export function withMaelstromRules(checked: Results, config: RunConfig, recorded
   if (failure === undefined) return warned;
   const warnings = warned.warnings.filter((warning) => warning !== failure.explanation);
   return withUntried(withFailure(withCoded({ ...warned, warnings }), failure));
-}
-
-function withWarnings(results: Results, warnings: readonly Phrase[]): Results {
-  if (warnings.length === 0) return results;
-  return withCoded({ ...results, warnings: [...results.warnings, ...warnings] });
 }
 
 /** Replicas that first agree after the wait may have done so at any time during it. */

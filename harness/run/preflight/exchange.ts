@@ -6,9 +6,9 @@ import { exactText } from '../../text/exactJson.ts';
 import type { Exchange } from '../../contract/results.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import { shellQuote } from '../../text/shellQuote.ts';
+import { truncate } from '../../text/truncate.ts';
 import type { Mismatch } from './preflight.ts';
 
-const responseLengthMax = 200;
 const requestLengthMax = 400;
 
 /** `url` is the node's address, or null for gRPC. */
@@ -44,9 +44,5 @@ function describeResponse(outcome: WireOutcome): Phrase {
   if (outcome.kind !== 'answer') return message('no-answer', { why: storedPhrase(outcome.kind) });
   const text = outcome.raw?.text ?? JSON.stringify(outcome.body ?? null);
   const plain = /^\s*</.test(text) ? text.replace(/<(title|style|script)[^]*?<\/\1>|<[^>]*>/gi, ' ') : text;
-  return truncate(`${outcome.status} ${plain.replace(/\s+/g, ' ').trim()}`.trim(), responseLengthMax);
-}
-
-function truncate(text: string, lengthMax: number): string {
-  return text.length > lengthMax ? `${text.slice(0, lengthMax)} …` : text;
+  return truncate(`${outcome.status} ${plain.replace(/\s+/g, ' ').trim()}`.trim());
 }
