@@ -1,9 +1,17 @@
-/** No view of a correct execution is accused, and mistakes show through the same views. */
+/** Views of a correct execution are not accused, with one known exception, and mistakes show through the same views. */
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { describeDeeper } from '../../../depth.ts';
 import { executionOf, mistakes, type Execution } from './executions.ts';
-import { lags, numberedStyles, silentStyles, verdictOf, wholeStyles, type View } from './views.ts';
+import {
+  lags,
+  numberedStyles,
+  silentStyles,
+  verdictOf,
+  wholeStyles,
+  type Style,
+  type View,
+} from './views.ts';
 
 const seedsTo = (last: number): number[] => Array.from({ length: last }, (_, at) => at + 1);
 const styles = { ...wholeStyles, ...numberedStyles };
@@ -27,6 +35,16 @@ describeDeeper('a correct execution of Raft', (isDeep) => {
         if (name in numberedStyles) assert.ok(loose.invariants.includes('log-matching'), `seed ${seed}`);
       }
     });
+
+  // Its state is also that of a wrong Raft whose empty follower appends entries without checking the one before them.
+  it('is still accused, under a stated assumption, if an empty follower gets a snapshot and gives no logFrom', () => {
+    const untilFault = executionOf(65).slice(0, 125);
+    const verdictWith = (style: Style) => verdictOf(untilFault, { style, isAtomic: true }, createPrng(1));
+    const { failure } = verdictWith(silentStyles['snapshots at one node, without logFrom']!);
+    assert.equal(failure?.kind, 'log-matching');
+    assert.match(failure.explanation, /assuming that "log" starts at the first entry/);
+    assert.equal(verdictWith(numberedStyles['snapshots']!).failure, null);
+  });
 
   it('is accused if a view that lags or tears is declared atomic', () => {
     const style = numberedStyles['snapshots']!;
