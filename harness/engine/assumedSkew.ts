@@ -1,6 +1,8 @@
 /** Up to revision 3, a program's clocks were skewed unless its options suggested otherwise. Those seeds keep their runs. */
-import type { SystemConfig } from '../contract/config.ts';
+import type { RunConfig, SystemConfig } from '../contract/config.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 import { applies } from '../contract/revisions.ts';
+import { claimsClockSkew } from '../contract/submission.ts';
 import type { System } from '../contract/system.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 
@@ -31,4 +33,10 @@ export function isSparedSkew(config: SystemConfig, revision: number | undefined)
   const { reads, resolve, type } = config.options;
   const mayRelyOnClocks = reads === 'lease' || resolve === 'lww' || String(type).startsWith('lww');
   return isAssumed(config, revision) && mayRelyOnClocks;
+}
+
+/** For a failure inside the cluster, such as a stall. One in the history is unknown instead (results/assumptions.ts). */
+export function assumedSkewWarnings(config: RunConfig, revision: number | undefined): readonly Phrase[] {
+  if (!isAssumed(config, revision) || claimsClockSkew(config.submission!.manifest)) return [];
+  return config.faults.includes('clock') ? [message('assumed-skew')] : [];
 }

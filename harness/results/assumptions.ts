@@ -5,11 +5,14 @@
 import { isObject, type Json, type JsonObject } from '../base/json.ts';
 import { joined, message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Addition, Gap } from '../contract/results.ts';
+import type { ScheduleEntry } from '../contract/schedule.ts';
+import { claimsClockSkew } from '../contract/submission.ts';
 import { unknownVerdict, type Verdict } from '../contract/verdict.ts';
 import { assumptionOf, withoutAssumedRefusals } from '../history/assumedRefusals.ts';
 import type { History } from '../history/columns/history.ts';
 import { withCodedAnomalies } from '../verdict/codedAnomalies.ts';
 import type { CheckOutcome } from '../verdict/runChecks.ts';
+import type { RunFacts } from './evidence/scene.ts';
 
 export interface Assumption {
   /** A clause, such as `"409 mismatch" is a refusal of cas`. */
@@ -96,4 +99,20 @@ export function checkStated(
     assumptionOf(history, violated[0]!.anomalies[0]?.ops ?? []),
     manifest,
   );
+}
+
+/** Up to revision 3, Ordeal skewed the clocks of programs that had not claimed to survive that (engine/assumedSkew.ts). */
+export function unlessSkewed(outcome: CheckOutcome, { config, defaultFaults }: RunFacts): CheckOutcome {
+  const manifest = config.submission?.manifest;
+  const isUnasked = ({ fault, params }: ScheduleEntry): boolean =>
+    fault === 'clock' && (params['isAdded'] === true || defaultFaults?.includes(fault) === true);
+  if (outcome.valid !== false || manifest === undefined || claimsClockSkew(manifest)) return outcome;
+  if (!config.schedule.some(isUnasked)) return outcome;
+  const unskewed = {
+    valid: 'unknown',
+    checkers: new Map(),
+    levels: { ...outcome.levels, violated: [] },
+  } as const;
+  const assumption = { what: message('assumed-clocks'), statedBy: { survivesClockSkew: true } };
+  return unlessAssumed(outcome, { ...outcome, ...unskewed }, assumption, manifest);
 }

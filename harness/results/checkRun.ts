@@ -1,7 +1,7 @@
 /** The part of the judge (judge.ts) that reads the history: the verdict on the claim, plus metrics and warnings. */
 import { endingIn } from '../contract/functionEvents.ts';
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
-import type { Claim } from '../contract/claim.ts';
+import type { Claim, WriteOrder } from '../contract/claim.ts';
 import type { Budget } from '../checkers/checker.ts';
 import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
@@ -19,11 +19,12 @@ import { faultWarnings, leaderAimOf } from '../faults/faultReports.ts';
 import { claimsToSurvive } from '../faults/survival.ts';
 import { History } from '../history/columns/history.ts';
 import { specOfWorkload } from '../generator/workload.ts';
+import { writeOrderOf } from '../run/lossChecker.ts';
 import { withCodedAnomalies } from '../verdict/codedAnomalies.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import { inconclusive, type CheckPlan } from '../verdict/checkPlan.ts';
 import { runChecks, unknownReasons, type CheckOutcome, type Effort } from '../verdict/runChecks.ts';
-import { checkStated } from './assumptions.ts';
+import { checkStated, unlessAssumed, unlessSkewed } from './assumptions.ts';
 import { gaveUpWarnings } from './checked.ts';
 import { claimCheckers, type ClaimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
@@ -113,17 +114,23 @@ function outcomeOf(
   events: readonly FaultEvent[],
 ): { readonly plan: PlanWithEvidence; readonly outcome: CheckOutcome } {
   const { budget, isBrief = false, depth = isBrief ? briefDepth : fullDepth } = input;
-  const { disturbances } = input;
-  const evidenced = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
-  const required =
-    disturbances === undefined ? evidenced : doubtingPlan(evidenced, spec, { ...input, disturbances });
-  const check = (checked: History): CheckOutcome =>
-    withoutHiddenConvergence(
-      checkDoubtingReplies(input, checked, required, { ...depth, budget }),
-      events,
-      input,
-    );
-  return { plan: required, outcome: checkStated(history, check, input.config.submission?.manifest) };
+  const { config, description, disturbances, observed } = input;
+  const checkUnder = (order: WriteOrder | undefined): ReturnType<typeof outcomeOf> => {
+    const evidenced = requiringEvidence(settlingWriteOrder(asked, input, order), history, spec, input);
+    const plan = disturbances ? doubtingPlan(evidenced, spec, { ...input, disturbances }) : evidenced;
+    const check = (checked: History): CheckOutcome =>
+      withoutHiddenConvergence(
+        checkDoubtingReplies(input, checked, plan, { ...depth, budget }),
+        events,
+        input,
+      );
+    return { plan, outcome: unlessSkewed(checkStated(history, check, config.submission?.manifest), input) };
+  };
+  const order = writeOrderOf(description.claim, config, observed?.leader);
+  const { plan, outcome } = checkUnder(order.value);
+  if (order.basis !== 'observed' || outcome.valid !== false) return { plan, outcome };
+  const assumption = { what: message('assumed-log'), statedBy: {}, advice: message('state-write-order') };
+  return { plan, outcome: unlessAssumed(outcome, checkUnder(undefined).outcome, assumption) };
 }
 
 export function judgeHistory(input: CheckRunInput): Judgement {

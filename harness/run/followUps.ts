@@ -80,7 +80,7 @@ export class FollowUps {
       isDirected: parts.director !== undefined,
       catchUpMs: parts.catchUpMs,
       levels: checkedLevels(options),
-      writeOrder: writeOrderOf(claim, config, faults.leaderWatch.observed),
+      writeOrder: writeOrderOf(claim, config, faults.leaderWatch.observed).value,
       isAllDown: faults.nodes.every((node) => faults.down.includes(node)),
       fixedLeader: leader ?? (config.submission?.manifest.leader && roster.nodes[0]),
       canCutFollower: canCutFollower(options),

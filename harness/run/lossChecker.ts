@@ -2,18 +2,20 @@
 import type { Checker } from '../checkers/checker.ts';
 import type { Claim, WriteOrder } from '../contract/claim.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { stated, type Fact } from '../contract/fact.ts';
 import type { LeaderObservations } from '../contract/failover.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { checkerOf } from '../verdict/levels.ts';
 
-/** The order that is claimed, or else the one that a test's single node or named leader implies. Undefined if it is open. */
+/** A test that claims no order has a log if it has one node, and may have one if its nodes name a leader. */
 export function writeOrderOf(
-  claim: Claim,
+  { writeOrder }: Claim,
   { system, nodes }: RunConfig,
   leader: LeaderObservations | undefined,
-): WriteOrder | undefined {
-  if (claim.writeOrder !== undefined || system === undefined) return claim.writeOrder;
-  return nodes === 1 || leader?.isNamed === true ? 'log' : undefined;
+): Fact<WriteOrder> {
+  if (writeOrder !== undefined || system === undefined) return stated(writeOrder);
+  if (nodes === 1) return stated('log');
+  return leader?.isNamed === true ? { basis: 'observed', value: 'log' } : { basis: 'unknown' };
 }
 
 /** Null if the workload cannot check `no-lost-writes`. */

@@ -1,6 +1,7 @@
 /** A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
+import { assumedSkewWarnings } from '../../engine/assumedSkew.ts';
 import { takeoverAdvice } from '../../results/evidence/failover.ts';
 import { singleNodeWarnings } from '../../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
@@ -207,6 +208,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.description.claim.writeOrder),
     ...rejectionWarnings(results.checkers['stats']),
     ...(results.valid === false ? unclaimedFaultWarnings(plan) : []),
+    ...(results.internalFailure ? assumedSkewWarnings(plan.config, plan.revision) : []),
     ...(sampled?.warnings ?? []),
     ...(simulated.caveats ?? []),
     ...(plan.inCampaign && standingOf(results) === 'held' ? undemandedProgress(plan) : []),

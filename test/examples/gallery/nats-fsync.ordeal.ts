@@ -37,6 +37,7 @@ export default defineTest({
   },
   workload: 'set',
   guarantee: 'no-lost-writes',
+  writeOrder: 'log',
   operations: {
     add: (nats, { key, element }) =>
       jetstream(nats).publish(`log.${key}.${Number(element)}`, '', { retries: 1 }),

@@ -56,6 +56,7 @@ export default defineTest({
   },
   workload: 'set',
   guarantee: 'no-lost-writes',
+  writeOrder: 'log',
   operations: {
     add: async (client, { key, element }) =>
       (await setsOnPrimary(client)).updateOne(

@@ -34,6 +34,7 @@ export default defineTest({
   },
   workload: 'register',
   guarantee: 'no-lost-writes',
+  writeOrder: 'log',
   operations: {
     read: async ({ bucket }, { key }) => (await bucket.get(key))?.json(),
     write: ({ bucket }, { key, value }) => bucket.put(key, JSON.stringify(value)),

@@ -78,6 +78,7 @@ export default defineTest({
   },
   workload: 'set',
   guarantee: 'no-lost-writes',
+  writeOrder: 'log',
   operations: {
     async add(client, { key, element }) {
       await atPrimary(client, 'insert into sets values ($1, $2)', [key, JSON.stringify(element)]);

@@ -63,7 +63,7 @@ describe('a write that an older one replaces', () => {
 
   const ownTests = [
     [undefined, { nodes: 1, isNamed: false }, false],
-    [undefined, { nodes: 3, isNamed: true }, false],
+    [undefined, { nodes: 3, isNamed: true }, 'unknown'],
     [undefined, { nodes: 3, isNamed: false }, 'unknown'],
     ['log', { nodes: 3, isNamed: false }, false],
     ['merged', { nodes: 1, isNamed: true }, true],
@@ -74,6 +74,17 @@ describe('a write that an older one replaces', () => {
       const { valid, reason = '' } = resultsOf('raft', claim, own).checkers['no-lost-writes']!;
       assert.deepEqual([valid, reason.includes('writeOrder')], [expected, expected === 'unknown']);
     });
+
+  it('keeps its counterexample if only a named leader suggests a log', () => {
+    const { valid, gaps, checkers } = resultsOf(
+      'raft',
+      { guarantees: [], because: '' },
+      { nodes: 3, isNamed: true },
+    );
+    const { anomalies, reason } = checkers['no-lost-writes']!;
+    assert.deepEqual([valid, gaps?.[0]?.code, anomalies[0]?.kind], ['unknown', 'assumed', 'lost-write']);
+    assert.match(reason!, /writeOrder: 'log'$/);
+  });
 
   it('passes with the assumption stated if the kind of system is not known', () => {
     assert.match(resultsOf('raft', { guarantees: [], because: '' }).warnings.join(), assumption);

@@ -195,6 +195,18 @@ export const gapMessages = {
     es: () =>
       "una escritura confirmada perdió frente a otra que había terminado antes de que empezara, lo que solo puede admitir un sistema sin líder. En la prueba, o en el claim del sistema, pon writeOrder a 'log' si las escrituras pasan por un único líder o log, y si no, a 'merged'",
   }),
+  'assumed-clocks': entry({
+    en: () => 'the program survives skewed clocks',
+    es: () => 'el programa tolera relojes desfasados',
+  }),
+  'assumed-log': entry({
+    en: () => 'all writes pass through the leader that the nodes name',
+    es: () => 'todas las escrituras pasan por el líder que nombran los nodos',
+  }),
+  'state-write-order': entry({
+    en: () => "To state it, put this in the test, or in the system's claim:\n  writeOrder: 'log'",
+    es: () => "Para declararlo, pon esto en la prueba, o en el claim del sistema:\n  writeOrder: 'log'",
+  }),
   'no-failover': entry({
     en: () =>
       'the test needs a new leader, but in two attempts the majority served nothing without the old one',

@@ -273,6 +273,12 @@ export const warningMessages = {
     en: ({ kind, explanation }) => `the nodes' state also violates ${kind}: ${explanation}`,
     es: ({ kind, explanation }) => `el estado de los nodos también incumple ${kind}: ${explanation}`,
   }),
+  'assumed-skew': entry({
+    en: () =>
+      'this revision skews clocks, which the program does not claim to survive, so a failure may be no mistake. To leave skew out, set "survivesClockSkew": false in submission.json',
+    es: () =>
+      'esta revisión desfasa los relojes, algo que el programa no afirma tolerar, así que un fallo puede no ser un error. Para omitir el desfase, pon "survivesClockSkew": false en submission.json',
+  }),
   'unclaimed-fault': entry<Texts<'model' | 'fault'>>({
     en: ({ model, fault }) => `with these options, ${model} does not claim to survive ${fault} faults`,
     es: ({ model, fault }) => `con estas opciones, ${model} no declara tolerar fallos ${fault}`,
