@@ -102,7 +102,7 @@ const since = {
   'hastened-loops': 4,
   /** A refusal is learnt from fewer statuses and by a narrower shape, and counts under faults too (run/earlierRefusals.ts). */
   'narrow-refusals': 4,
-  /** A program's clocks are skewed only if it claims to survive that (engine/assumedSkew.ts). */
+  /** A program's clocks are skewed only if it claims to survive that (systemDescription.ts, engine/assumedSkew.ts). */
   'claimed-skew': 4,
   /** An edge case repeats a read that the claim allows to be stale (run/edgeCases.ts). */
   'repeated-edge-reads': 4,

@@ -114,11 +114,9 @@ export function passesQuorumSizes(manifest: Manifest): boolean {
 }
 
 /** Whether a manifest says that its program survives skewed clocks: by its field, the faults that it lists, or its kind of timestamps. */
-export function claimsClockSkew({ survivesClockSkew, statement, random, options }: Manifest): boolean {
-  if (statement?.faults?.includes('clock') === true) return true;
-  return (
-    survivesClockSkew ?? (random?.faults?.includes('clock') === true || options?.['timestamps'] !== undefined)
-  );
+export function claimsClockSkew({ survivesClockSkew, random, options }: Partial<Manifest>): boolean {
+  const isListed = random?.faults?.includes('clock') === true;
+  return survivesClockSkew ?? (isListed || options?.['timestamps'] === 'logical');
 }
 
 /** The `model` of a program that has none. Only test functions can test it. */

@@ -4,11 +4,13 @@
  */
 import type { ApiProfile } from './apiProfile.ts';
 import type { Claim } from './claim.ts';
-import { testsReferenceModel, type MaelstromProgram, type SystemConfig } from './config.ts';
+import { testsReferenceModel, type MaelstromProgram, type RunConfig, type SystemConfig } from './config.ts';
 import { stated, type Fact } from './fact.ts';
 import { paceOf, type Pace } from './pace.ts';
 import { leadershipOf, serviceDemandOf, type Leadership, type ServiceDemand } from './replication.ts';
+import { applies } from './revisions.ts';
 import { rosterOf, type Roster } from './roster.ts';
+import { claimsClockSkew } from './submission.ts';
 import type { FaultKind, System } from './system.ts';
 
 /** What the data of a user's program outlasts. */
@@ -44,21 +46,25 @@ export interface SystemDescription {
 /** The parts of a system's definition that describe it. A run folder holds only a few of those of a test or a database. */
 export type Definition = Partial<System>;
 
+/** The faults are absent while the planner is still choosing them. */
+export type DescribedConfig = SystemConfig & Partial<Pick<RunConfig, 'faults'>>;
+
 const nothingClaimed: Claim = { guarantees: [], because: 'it claims nothing' };
 
 export function describeSystem(
   definition: Definition,
-  config: SystemConfig,
+  config: DescribedConfig,
   profile: Pick<ApiProfile, 'writesAtFirst'> = {},
+  revision?: number,
 ): SystemDescription {
-  const { options, nodes, submission, maelstrom } = config;
+  const { options, nodes, submission } = config;
   const { protocol, deduplicates = false, customFaults = [] } = definition;
   const claim = definition.claim?.(options) ?? nothingClaimed;
   const roster = rosterOf(definition, options, nodes);
   const timeoutMs = testsReferenceModel(config) ? definition.failoverTimeoutMs?.(options) : undefined;
   return {
     claim,
-    survives: stated(definition.survives?.(options) ?? (maelstrom && maelstromSurvives(maelstrom))),
+    survives: stated(survivedIn(definition, config, revision)),
     customFaults,
     durability: stated(durabilityIn(config)),
     leadership: leadershipOf(definition, options),
@@ -71,6 +77,21 @@ export function describeSystem(
     size: stated(submission === undefined ? definition.nodesDefault : submission.manifest.nodes),
     roster,
   };
+}
+
+/** A program has to survive skewed clocks only if its manifest says so, or a flag, a test or a statement has asked for them. */
+function survivedIn(
+  definition: Definition,
+  { options, faults = [], submission, maelstrom }: DescribedConfig,
+  revision: number | undefined,
+): readonly FaultKind[] | undefined {
+  const kinds = definition.survives?.(options) ?? (maelstrom && maelstromSurvives(maelstrom));
+  if (submission === undefined || faults.includes('clock')) return kinds;
+  const { manifest } = submission;
+  const isClaimed = applies('claimed-skew', revision)
+    ? claimsClockSkew(manifest)
+    : manifest.survivesClockSkew !== false;
+  return isClaimed ? kinds : kinds?.filter((kind) => kind !== 'clocks');
 }
 
 function durabilityIn({ submission, maelstrom }: SystemConfig): Durability | undefined {

@@ -4,7 +4,7 @@
  */
 import { assert } from '../base/assert.ts';
 import { createPrng, type Prng } from '../base/prng.ts';
-import type { RunConfig, SystemConfig } from '../contract/config.ts';
+import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { LocatedFunction } from '../contract/functionName.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
@@ -14,7 +14,12 @@ import type { Roster } from '../contract/roster.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { OptionValues, System } from '../contract/system.ts';
-import { describeSystem, isLeaderless, type SystemDescription } from '../contract/systemDescription.ts';
+import {
+  describeSystem,
+  isLeaderless,
+  type DescribedConfig,
+  type SystemDescription,
+} from '../contract/systemDescription.ts';
 import { describeTarget } from '../contract/target.ts';
 import type { RoundsScript } from '../directed/rounds/roundsDirector.ts';
 import { briefFaults, splitFaults } from '../faults/briefFaults.ts';
@@ -33,7 +38,6 @@ import { optionName, optionsForWorkload, sizedFor, withRegions } from '../target
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
 import { mayFailOver } from '../contract/replication.ts';
-import { assumedSurvival } from './assumedSkew.ts';
 import { withFailover, type FailoverTiming } from './failoverPlan.ts';
 import { chooseFaults, describedFaults, requireInjectable, requireMembership } from './faultChoice.ts';
 import type { readSchedule } from './scheduleFile.ts';
@@ -166,7 +170,8 @@ export function planSeeded<Model extends System>(
   return {
     target,
     model,
-    description,
+    // Asking for a fault may state that it has to be survived.
+    description: descriptionOf(target, config, workload.name, settings),
     workload,
     profile,
     config: withFailover(
@@ -179,17 +184,13 @@ export function planSeeded<Model extends System>(
 
 function descriptionOf(
   target: SystemUnderTest,
-  config: SystemConfig,
+  config: DescribedConfig,
   workload: string,
   { revision }: PlanSettings,
 ): SystemDescription {
   const claim = target.claimFor?.(config.options, workload);
-  const definition = {
-    ...target.model,
-    ...(claim && { claim: () => claim }),
-    ...assumedSurvival(target, config, revision),
-  };
-  return describeSystem(definition, config, target.profile(config.options));
+  const definition = { ...target.model, ...(claim && { claim: () => claim }) };
+  return describeSystem(definition, config, target.profile(config.options), revision);
 }
 
 /** Null if the system's whole claim is to be checked. Throws UsageError. */

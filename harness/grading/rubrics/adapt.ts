@@ -62,8 +62,7 @@ export function declaredProgram(
   adapter?: Adapter<unknown>,
 ): ProgramTraits {
   const base = baseModelOf(manifest);
-  // A rubric that lists a test with skewed clocks has stated that claim.
-  const model = modelOf({ ...withoutRandomRuns(manifest), survivesClockSkew: true }, base);
+  const model = modelOf(withoutRandomRuns(manifest), base);
   const { nodesDefault: nodes } = model;
   const options = sizedFor(model, defaultOptions(model), nodes);
   const declared = profileOf(manifest, base, options);

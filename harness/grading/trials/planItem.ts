@@ -9,9 +9,8 @@ import { orElse } from '../../base/orElse.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { textIn, type Cause, type Omission, type RubricItem, type Text } from '../../contract/grading.ts';
 import { inEveryLanguage, message } from '../../contract/messages/index.ts';
-import type { Manifest } from '../../contract/submission.ts';
+import { claimsClockSkew, type Manifest } from '../../contract/submission.ts';
 import type { ProgramTraits } from '../../directed/applicable.ts';
-import { directedTestNamed, faultsIn } from '../../directed/index.ts';
 import { requireGradable } from '../../targets/submission/trust.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { conflictWith } from '../rubrics/fit.ts';
@@ -76,21 +75,20 @@ function overridesFor(
 ): Partial<Manifest> {
   const durability = crashes ? {} : { durable: false };
   // A student's own claim must not add faults. A rubric may make it for everyone.
-  const claims = {
+  const unclaimed = {
     ...(declared.survivesPowerLoss === true && { survivesPowerLoss: false }),
-    ...(declared.survivesClockSkew === true && { survivesClockSkew: false }),
-    ...(skewsClocks(item) && { survivesClockSkew: true }),
+    ...(claimsClockSkew(declared) && { survivesClockSkew: false }),
   };
-  if (teacher === undefined) return { ...claims, ...durability };
+  if (teacher === undefined) return { ...unclaimed, ...durability };
   const { client, ...rules } = rulesFor(rubric, item);
   const adapter = client === undefined ? {} : { client: resolve(teacher.source, client) };
   const options = { ...rules.options, ...item.options };
-  return requiredFields(declared, { ...claims, ...rules, ...adapter, ...durability, options }, item);
-}
-
-function skewsClocks({ tests = [], random }: RubricItem): boolean {
-  const ofTests = tests.flatMap((name) => faultsIn(directedTestNamed(name) ?? { steps: [] }));
-  return [...ofTests, ...(random?.faults ?? [])].includes('clock');
+  const skew = claimsClockSkew({ ...rules, options }) && { survivesClockSkew: true };
+  return requiredFields(
+    declared,
+    { ...unclaimed, ...skew, ...rules, ...adapter, ...durability, options },
+    item,
+  );
 }
 
 /** What the program offers and claims under the rubric's settings. Undefined if those are invalid, which its trials will report. */

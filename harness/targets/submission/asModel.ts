@@ -14,7 +14,7 @@ import { clientProfileOf } from '../../client/profiles/index.ts';
 import { effectiveProfile } from './api.ts';
 import { hasPeerPlaceholder, templatesOf } from './placeholders.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import { claimsClockSkew, type Manifest } from '../../contract/submission.ts';
+import type { Manifest } from '../../contract/submission.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { NodeAccess } from '../../contract/injection.ts';
@@ -75,16 +75,18 @@ export function modelOf(manifest: Manifest, base: System): System {
   const given = declaredOptions(manifest, base);
   const isDurable = manifest.durable !== false;
   const survivesPowerLoss = isDurable && manifest.survivesPowerLoss === true;
-  const claimed: FaultKind[] = [...linkFaults, 'pauses'];
-  if (isDurable) claimed.push('crashes');
-  if (claimsClockSkew(manifest)) claimed.push('clocks');
-  const survives = (options: OptionValues): readonly FaultKind[] => [
+  const meant: FaultKind[] = [...linkFaults, 'pauses'];
+  if (isDurable) meant.push('crashes');
+  // A description counts this only if the manifest claims it, or the run was asked to skew clocks.
+  if (!mayOrderByClock(manifest, base)) meant.push('clocks');
+  const survives = (options: OptionValues): readonly FaultKind[] => {
     // The options may give up some of them, and an assignment may ask for fewer.
-    ...base
+    const kinds = base
       .survives(options)
-      .filter((kind) => claimed.includes(kind) && allowsFaultKind(kind, manifest.random)),
-    ...(survivesPowerLoss ? (['disks'] as const) : []),
-  ];
+      .filter((kind) => meant.includes(kind) && allowsFaultKind(kind, manifest.random));
+    if (manifest.survivesClockSkew === true && !kinds.includes('clocks')) kinds.push('clocks');
+    return survivesPowerLoss ? [...kinds, 'disks'] : kinds;
+  };
   return {
     ...meantBy(base),
     ...(manifest.proxy && {
@@ -109,6 +111,11 @@ export function modelOf(manifest: Manifest, base: System): System {
       return Object.fromEntries(needed.filter(([name]) => manifest.options?.[name] === undefined));
     },
   };
+}
+
+/** Wall-clock timestamps are usual where the model has that option, and skew breaks them. */
+function mayOrderByClock({ options = {} }: Manifest, base: System): boolean {
+  return base.options.some(({ name }) => name === 'timestamps') && options['timestamps'] === undefined;
 }
 
 /** Siblings are claimed only if writes carry a context; without one, a write cannot resolve them. */

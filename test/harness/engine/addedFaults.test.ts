@@ -114,6 +114,18 @@ describe('skewed clocks', () => {
     );
   });
 
+  it('must be survived once a flag has asked for them', async () => {
+    const plans = await seedsOf({}, { profile: 'partition@4', faults: 'clock,kill' });
+    assert.ok(plans.some(({ config }) => config.faults.includes('clock')));
+    assert.ok(plans.every(claimsToSurviveAll));
+  });
+
+  it('stay out of revision 3 for a quorum store that lists them without its timestamps', async () => {
+    const listed = { model: 'quorum', options: {}, api: {}, random: { faults: ['clock', 'partition'] } };
+    const plans = await seedsOf(listed, { profile: 'swarm@3' });
+    assert.ok(!plans.some(({ config }) => config.faults.includes('clock')));
+  });
+
   it('stay out of revision 3 if the manifest denies the claim', async () => {
     const denied = { model: 'causal', options: {}, api: {}, survivesClockSkew: false };
     assert.ok(!(await seedsOf(denied, { profile: 'partition@3' })).some(isSkewed));

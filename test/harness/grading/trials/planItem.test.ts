@@ -53,24 +53,32 @@ describe('the plan of an item', () => {
     assert.match(demanded.program.rules ?? '', /"survivesPowerLoss":true/);
   });
 
-  it('claims to survive clock skew where the item has it, whatever the student claims', () => {
+  it('claims to survive clock skew if the rubric does, whatever the student claims', () => {
     const rubric: Rubric = {
       title: 'Lab',
-      model: 'eventual',
-      items: [
-        { id: 'clocks', title: 'Clocks', points: 1, tests: ['clock-decides'] },
-        { id: 'faults', title: 'Faults', points: 1, random: {} },
-      ],
+      model: 'quorum',
+      items: [{ id: 'faults', title: 'Faults', points: 1, random: {} }],
     };
-    const claimsIn = (survivesClockSkew: boolean) => {
-      submit({ model: 'eventual', survivesClockSkew });
-      const plans = rubric.items.map((item) => planItem({ folder: ana(), rubric }, item, 'netns'));
-      return plans.map(
-        ({ program }) => JSON.parse(program.rules ?? '{}').survivesClockSkew ?? survivesClockSkew,
-      );
+    const claimUnder = (rules: Partial<Rubric>) => {
+      const graded = { folder: ana(), rubric: { ...rubric, ...rules } };
+      return JSON.parse(planItem(graded, rubric.items[0]!, 'netns').program.rules!).survivesClockSkew;
     };
-    assert.deepEqual(claimsIn(true), [true, false]);
-    assert.deepEqual(claimsIn(false), [true, false]);
+    for (const fields of [{ survivesClockSkew: true }, { options: { timestamps: 'logical' } }]) {
+      submit({ model: 'quorum', ...fields });
+      assert.equal(claimUnder({}), false);
+    }
+  });
+
+  it("has the skew that the rubric claims, and its tests' skew in any case", async () => {
+    const items = [
+      { id: 'clocks', title: 'Clocks', points: 1, tests: ['clock-decides'] },
+      { id: 'faults', title: 'Faults', points: 1, random: {} },
+    ];
+    const rubric: Rubric = { title: 'Lab', model: 'eventual', items };
+    submit({ model: 'eventual', survivesClockSkew: false });
+    assert.deepEqual((await planOf(rubric, 'clocks')).item.tests, ['clock-decides']);
+    const demanded = await planOf({ ...rubric, survivesClockSkew: true }, 'faults');
+    assert.match(demanded.program.rules ?? '', /"survivesClockSkew":true/);
   });
 
   describe('for a manifest that was written for another model or size', () => {

@@ -101,11 +101,10 @@ describe('a submission as a model', () => {
     };
     assert.ok(['partition', 'kill', 'pause'].every((fault) => survives({}).includes(fault)));
     assert.ok(!survives({}).includes('disk'), 'a durable program promises only to survive a kill');
-    assert.ok(!survives({}).includes('clock'), 'skew is a claim of its own');
-    assert.ok(!survives({}, 'quorum').includes('clock'));
-    assert.ok(survives({ survivesClockSkew: true }).includes('clock'));
-    assert.ok(survives({ random: { faults: ['clock'] } }).includes('clock'));
-    assert.ok(!survives({ random: { faults: ['clock'] }, survivesClockSkew: false }).includes('clock'));
+    assert.ok(!survives({}, 'quorum').includes('clock'), 'wall-clock timestamps are the default');
+    assert.ok(
+      survives({ survivesClockSkew: true, random: { faults: ['pause'] } }, 'quorum').includes('clock'),
+    );
     assert.ok(survives({ options: { timestamps: 'logical' } }, 'quorum').includes('clock'));
     assert.ok(!survives({ options: { timestamps: 'wall' } }, 'quorum').includes('clock'));
     for (const model of ['eventual', 'crdt', 'quorum']) {
