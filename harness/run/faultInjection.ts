@@ -4,17 +4,17 @@
  * them.
  */
 import type { NodeId } from '../base/ids.ts';
-import { hookedFault, hookRequests, type MemberHooks } from '../contract/memberHooks.ts';
+import { testsReferenceModel } from '../contract/config.ts';
+import { hookedFault, hookRequests } from '../contract/memberHooks.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import { roundEvents } from '../contract/round.ts';
-import type { MembershipRequests } from '../contract/system.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { ProcessFailure } from '../contract/processFailure.ts';
-import type { Roster } from '../contract/roster.ts';
 import type { BreakpointReport, Held, Report } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import { isLeaderless } from '../contract/systemDescription.ts';
 import type { TrapReport } from '../contract/trap.ts';
 import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
 import { exitWarning, problemWarning } from '../faults/faultReports.ts';
@@ -28,32 +28,21 @@ import type { BackgroundRequests } from './backgroundRequests.ts';
 import { Batches, type Performed } from './batches.ts';
 import type { DirectedFaults } from './director.ts';
 import { FailoverHold } from './leader/failoverHold.ts';
-import { LeaderWatch, type LeaderWatchOptions } from './leader/leaderWatch.ts';
+import { LeaderWatch, type LeaderWatchOptions, type RouteTrust } from './leader/leaderWatch.ts';
 import { MemberChanges } from './memberChanges.ts';
-import type { RunTimings } from './runnerOptions.ts';
+import type { RunnerOptions, RunTimings } from './runnerOptions.ts';
 import type { FaultTimer, RuntimePort } from './runtimePort.ts';
 
-export interface FaultInjectionOptions {
+/** The other parts of the run. */
+interface Parts {
   readonly port: RuntimePort;
   readonly requests: BackgroundRequests;
   readonly profile: ApiProfile;
   readonly timings: RunTimings;
-  readonly schedule: readonly ScheduleEntry[];
-  readonly roster: Roster;
-  /** Null if the nodes take no membership requests. */
-  readonly membership: MembershipRequests | null;
-  readonly memberHooks?: MemberHooks | undefined;
-  readonly leaders: Pick<LeaderWatchOptions, 'trust' | 'isSampled' | 'assumed' | 'acceptsCorrections'>;
-  /** Which of the leader watch's nodes a fault that is meant for the leader hits. */
-  readonly aim: 'target' | 'literalTarget';
-  /** See `BatchesOptions`. */
-  readonly awaitsRestarts: boolean;
-  /** Whether the start of a crash and the end of a partition say how long they took. */
-  readonly timesActions?: boolean;
   /** The client pool records events and must know the current nodes and what happens to them. */
   readonly clients: Pick<ClientPool, 'recordNemesis' | 'setNodes' | 'onPerformed'>;
   readonly onHealed: () => void;
-  readonly onStatus?: LeaderWatchOptions['onStatus'];
+  readonly onStatus: Required<LeaderWatchOptions>['onStatus'];
 }
 
 type FaultsReport = Exclude<
@@ -67,7 +56,8 @@ const interruptedRestartMs = 8000;
 export class FaultInjection implements DirectedFaults {
   readonly leaderWatch: LeaderWatch;
   readonly warnings: Phrase[] = [];
-  private readonly options: FaultInjectionOptions;
+  private readonly parts: Parts;
+  private readonly options: RunnerOptions;
   private readonly nemesis: Nemesis;
   private readonly changes: MemberChanges | null;
   /** Null if the schedule has no traps, and once the cluster is being healed. */
@@ -83,17 +73,25 @@ export class FaultInjection implements DirectedFaults {
   /** When the actions began whose events are still to come. */
   private actingSinceNs: number | undefined;
 
-  constructor(options: FaultInjectionOptions) {
-    const { port, requests, profile, timings, schedule, memberHooks, leaders } = options;
-    const { all: nodes, roles, fronts } = options.roster;
-    const membership = memberHooks ? hookRequests : options.membership;
+  constructor(parts: Parts, options: RunnerOptions) {
+    const { port, requests, profile, timings } = parts;
+    const { config, description, memberHooks } = options;
+    const { schedule } = config;
+    const { all: nodes, roles, fronts } = description.roster;
+    // Proxies know only the nodes that existed when they started.
+    const ownRequests = fronts.length === 0 ? options.membership : undefined;
+    const membership = memberHooks ? hookRequests : (ownRequests ?? null);
+    this.parts = parts;
     this.options = options;
     this.knownNodes = nodes;
     this.isBeforeFirstWrite = openingMsOf(schedule) !== undefined;
     const timed = schedule.filter((entry) => !isTriggered(entry) && !isHeld(entry) && !isOfSituation(entry));
     this.triggered = schedule.some(isTriggered) ? new TriggeredFaults(schedule) : null;
     this.leaderWatch = new LeaderWatch({
-      ...leaders,
+      trust: trustOf(options),
+      isSampled: options.state?.raft !== undefined && options.sampling !== undefined,
+      assumed: options.leader,
+      acceptsCorrections: options.isLive === true,
       nodes: () => (fronts.length === 0 ? this.nodes : this.nodes.filter((node) => !fronts.includes(node))),
       profile,
       pollMs: timings.leaderPollMs,
@@ -101,7 +99,7 @@ export class FaultInjection implements DirectedFaults {
       wantedNs: () => (port.nowNs < this.leaderAwaitedUntilNs ? 0 : port.atMs(this.nemesis.nextStartMs)),
       // A fault that targets the leader may be waiting for this.
       onChange: () => port.timers.set('nemesis', port.nowNs),
-      onStatus: (node, named) => options.onStatus?.(node, named),
+      onStatus: parts.onStatus,
       onTakeover: () =>
         this.hold?.onLeaderChange(
           this.active.map(({ fault }) => fault),
@@ -122,8 +120,8 @@ export class FaultInjection implements DirectedFaults {
     this.batches = new Batches({
       port,
       timeoutMs: timings.performTimeoutMs,
-      awaitsRestarts: options.awaitsRestarts,
-      onActions: (actions) => options.clients.onPerformed(actions),
+      awaitsRestarts: options.hasLiteralFaults === true || testsReferenceModel(config),
+      onActions: (actions) => parts.clients.onPerformed(actions),
       onBatch: (performed, starting) => this.completeBatch(performed, starting),
       onStartFailed: (node) => this.nemesis.startFailed(node),
       onRestart: (node, performed) => this.completeRestart(node, performed),
@@ -135,10 +133,10 @@ export class FaultInjection implements DirectedFaults {
   }
 
   private createHold(): FailoverHold {
-    const { schedule, roster } = this.options;
+    const { config, description } = this.options;
     return new FailoverHold({
-      entries: schedule.filter(holdsLeader),
-      roles: roster.roles,
+      entries: config.schedule.filter(holdsLeader),
+      roles: description.roster.roles,
       leaders: this.leaderWatch,
       start: (entry, nowMs) => this.follow(this.nemesis.startSoon([entry], nowMs, this.leaderTarget)),
       endAt: (id, endMs) => {
@@ -151,7 +149,7 @@ export class FaultInjection implements DirectedFaults {
 
   /** In whole milliseconds, which round-trip through the timers' nanoseconds. */
   private get nowMs(): number {
-    return Math.round(this.options.port.elapsedMs());
+    return Math.round(this.parts.port.elapsedMs());
   }
 
   /** Call it from the time limit on. Returns when to ask again, or null if no held fault prolongs the run. */
@@ -178,11 +176,11 @@ export class FaultInjection implements DirectedFaults {
 
   awaitLeaderUntil(untilNs: number): void {
     this.leaderAwaitedUntilNs = untilNs;
-    this.options.port.timers.set('leader', this.leaderWatch.nextNs);
+    this.parts.port.timers.set('leader', this.leaderWatch.nextNs);
   }
 
   private get leaderTarget(): NodeId | null {
-    return this.leaderWatch[this.options.aim];
+    return this.options.hasLiteralFaults === true ? this.leaderWatch.literalTarget : this.leaderWatch.target;
   }
 
   get active(): Nemesis['active'] {
@@ -190,12 +188,12 @@ export class FaultInjection implements DirectedFaults {
   }
 
   start(): void {
-    if (this.triggered !== null) this.options.port.setTraps(this.triggered.traps);
+    if (this.triggered !== null) this.parts.port.setTraps(this.triggered.traps);
     this.planNemesis();
   }
 
   onTimer(name: FaultTimer): void {
-    const { port } = this.options;
+    const { port } = this.parts;
     switch (name) {
       case 'nemesis':
         return this.follow(this.nemesis.advance(port.elapsedMs(), this.leaderTarget));
@@ -236,7 +234,7 @@ export class FaultInjection implements DirectedFaults {
   }
 
   private record(event: NemesisEvent): void {
-    this.options.clients.recordNemesis(event, this.options.port.nowNs);
+    this.parts.clients.recordNemesis(event, this.parts.port.nowNs);
   }
 
   private onHeld(held: Held): void {
@@ -252,14 +250,14 @@ export class FaultInjection implements DirectedFaults {
   /** Called with every event of the history. */
   observe(op: Op): void {
     if (this.triggered === null || !isAcknowledgedWrite(op)) return;
-    const shortened = this.triggered.onWrite(op.node, this.options.port.elapsedMs());
+    const shortened = this.triggered.onWrite(op.node, this.parts.port.elapsedMs());
     for (const { id, endMs } of shortened) this.nemesis.endAt(id, endMs);
     if (shortened.length > 0) this.planNemesis();
   }
 
   private onTrap(report: TrapReport): void {
     if (this.triggered === null) return;
-    const { port } = this.options;
+    const { port } = this.parts;
     const { events, entries } = this.triggered.on(report, port.elapsedMs());
     for (const event of events) this.record(event);
     if (entries.length > 0) this.follow(this.nemesis.startSoon(entries, port.elapsedMs(), this.leaderTarget));
@@ -287,11 +285,11 @@ export class FaultInjection implements DirectedFaults {
 
   /** The verdict of an interrupted run must not wait for a slow node. */
   onInterrupt(): void {
-    this.batches.finishBy(this.options.port.inMs(interruptedRestartMs));
+    this.batches.finishBy(this.parts.port.inMs(interruptedRestartMs));
   }
 
   inject(fault: string, params: ScheduleEntry['params']): void {
-    const { port } = this.options;
+    const { port } = this.parts;
     this.follow(this.nemesis.start(fault, params, port.elapsedMs(), this.leaderTarget));
   }
 
@@ -301,7 +299,7 @@ export class FaultInjection implements DirectedFaults {
 
   /** Undoes all faults. */
   heal(membersTimeoutMs: number): void {
-    if (this.triggered !== null) this.options.port.setTraps([]);
+    if (this.triggered !== null) this.parts.port.setTraps([]);
     for (const event of this.triggered?.stopAll() ?? []) this.record(event);
     this.triggered = null;
     this.hold = null;
@@ -311,7 +309,7 @@ export class FaultInjection implements DirectedFaults {
 
   /** Sets the deadline for restoring the cluster's membership. */
   awaitMembers(timeoutMs: number): void {
-    this.changes?.finishBy(this.options.port.inMs(timeoutMs));
+    this.changes?.finishBy(this.parts.port.inMs(timeoutMs));
   }
 
   private completeBatch({ problems, down }: Performed, starting: readonly NodeId[]): void {
@@ -329,7 +327,7 @@ export class FaultInjection implements DirectedFaults {
 
   /** Executes a nemesis step: records its events and performs its actions. */
   private follow({ events, actions }: NemesisStep): void {
-    const { port, onHealed } = this.options;
+    const { port, onHealed } = this.parts;
     for (const event of this.failedStarts.attachTo(events)) {
       this.record(this.withDuration(event));
       this.hold?.onEvent(event, this.nowMs);
@@ -350,11 +348,10 @@ export class FaultInjection implements DirectedFaults {
    * that, and messages cross a partition as soon as its first link is open again.
    */
   private withDuration(event: NemesisEvent): NemesisEvent {
-    const { port, timesActions = false } = this.options;
-    if (!timesActions || this.actingSinceNs === undefined) return event;
+    if (this.options.isLive !== true || this.actingSinceNs === undefined) return event;
     const isCrash = this.active.some(({ fault }) => event.f === `start-${fault}` && losesMemory(fault));
     if (!isCrash && event.f !== 'stop-partition') return event;
-    const tookMs = Math.round((port.nowNs - this.actingSinceNs) / 1e6);
+    const tookMs = Math.round((this.parts.port.nowNs - this.actingSinceNs) / 1e6);
     return { ...event, value: { ...event.value, tookMs } };
   }
 
@@ -363,15 +360,20 @@ export class FaultInjection implements DirectedFaults {
     const { known } = this.nemesis;
     if (known === this.knownNodes) return;
     this.knownNodes = known;
-    this.options.clients.setNodes(known);
+    this.parts.clients.setNodes(known);
   }
 
   private planNemesis(): void {
-    const { port } = this.options;
+    const { port } = this.parts;
     const { nextMs } = this.nemesis;
     port.timers.set('nemesis', nextMs === null ? null : port.atMs(nextMs));
     port.timers.set('leader', this.leaderWatch.nextNs);
   }
+}
+
+function trustOf({ config, description }: RunnerOptions): RouteTrust {
+  if (isLeaderless(description) || testsReferenceModel(config)) return 'certain';
+  return config.submission === undefined ? 'status' : 'hint';
 }
 
 function isAcknowledgedWrite(op: Op): op is Op & { readonly node: NodeId } {

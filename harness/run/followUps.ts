@@ -9,12 +9,10 @@ import type { Next } from './director.ts';
 import { edgeCases } from './edgeCases.ts';
 import type { FinishedRun, FollowUp, Step } from './followUp.ts';
 import { lateWrites } from './lateWrites.ts';
-import { writeOrderOf } from './lossChecker.ts';
 import { missedReads } from './missedReads.ts';
 import { catchUp } from './progress/catchUp.ts';
 import { finalDemand } from './progress/finalDemand.ts';
 import { canCutFollower } from './progress/missedWrite.ts';
-import { quietMsOf } from './recoveryPolicy.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
 import { cutsEachNode, replicaReads } from './replicaReads.ts';
 import { surveyMs } from './replicaSurvey.ts';
@@ -36,7 +34,7 @@ const followUps: readonly FollowUp[] = [
 
 /** The longest that all of them can take, with any wait before the final reads. */
 export function followUpsMs(
-  { timings, progress, settling, catchUpMs }: RunParts,
+  { timings, progress, settling, catchUpMs, recovery }: RunParts,
   options: RunnerOptions,
 ): number {
   const { description, config, stalls } = options;
@@ -52,7 +50,7 @@ export function followUpsMs(
   // Missed reads, late writes and the view's probe each get the time of the final reads.
   return (
     3 * finalReadsTimeoutMs +
-    quietMsOf(options) +
+    recovery.quietMs +
     edgeCasesMs +
     (replicasMs ?? 0) +
     withoutMs +
@@ -68,23 +66,31 @@ export class FollowUps {
   private step: Step | void;
 
   constructor(parts: RunParts, options: RunnerOptions, hasFinalReads: boolean) {
-    const { port, clients, requests, profile, settling, timings, history, progress, faults } = parts;
+    const { port, clients, faults, requests, progress, director, profile, timings, settling } = parts;
     const { config, description, workload, stalls, leader } = options;
-    const { claim, roster } = description;
+    const { roster } = description;
     const run: FinishedRun = {
-      ...{ port, clients, requests, workload, profile, roster, settling, timings, history, hasFinalReads },
-      concurrency: config.concurrency,
+      port,
+      clients,
+      faults,
+      requests,
       progress,
+      director,
+      profile,
+      timings,
+      settling,
+      config,
+      workload,
       stalls,
-      rejectedKinds: parts.responses.rejectedKinds,
-      isDirected: parts.director !== undefined,
+      roster,
+      hasFinalReads,
+      history: parts.history,
       catchUpMs: parts.catchUpMs,
+      rejectedKinds: parts.responses.rejectedKinds,
       levels: checkedLevels(options),
-      writeOrder: writeOrderOf(claim, config, faults.leaderWatch.observed).value,
       isAllDown: faults.nodes.every((node) => faults.down.includes(node)),
       fixedLeader: leader ?? (config.submission?.manifest.leader && roster.nodes[0]),
       canCutFollower: canCutFollower(options),
-      isPartlyReplicated: Number(config.options['n']) < config.nodes,
       warn: (warning) => this.warnings.push(warning),
       onViewProbed: (hasChanged) => (this.observed.viewChanged = hasChanged),
     };

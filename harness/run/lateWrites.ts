@@ -10,7 +10,8 @@ import { mapOperations, type Generator } from '../generator/index.ts';
 import { History } from '../history/columns/history.ts';
 import { implies } from '../verdict/levels.ts';
 import { pauseUntil, type FinishedRun, type Step } from './followUp.ts';
-import { lossCheckerOf } from './lossChecker.ts';
+import { lossCheckerOf, writeOrderOf } from './lossChecker.ts';
+import type { RunnerOptions } from './runnerOptions.ts';
 
 /** The pause before each repetition, as a share of the timeout for final reads: 0.25 s to 4 s by default. */
 const pauses = [0.025, 0.05, 0.1, 0.2, 0.4];
@@ -18,9 +19,10 @@ const pauses = [0.025, 0.05, 0.1, 0.2, 0.4];
 /** The check is near-linear, so only an unusual history uses this up. Its final reads are then not repeated. */
 const budgetPerEvent = 1000;
 
-export function* lateWrites(run: FinishedRun): Iterable<Step> {
+export function* lateWrites(run: FinishedRun, { description }: RunnerOptions): Iterable<Step> {
   const { history, workload, levels, clients, port, timings, hasFinalReads } = run;
-  const checker = lossCheckerOf(workload, run.writeOrder);
+  const order = writeOrderOf(description.claim, run.config, run.faults.leaderWatch.observed);
+  const checker = lossCheckerOf(workload, order.value);
   if (!hasFinalReads || checker === null || !levels.some((level) => implies(level, 'no-lost-writes'))) return;
   const endNs = port.inMs(timings.finalReadsTimeoutMs);
   for (const pause of pauses) {

@@ -26,13 +26,13 @@ const attemptsMax = 20;
 const retryMs = 250;
 
 export function* missedReads(run: FinishedRun): Iterable<Step> {
-  const { history, workload, settling, hasFinalReads, clients, port, timings, concurrency } = run;
+  const { history, workload, settling, hasFinalReads, clients, port, timings, config } = run;
   if (settling === undefined || !hasFinalReads) return;
   const missed = missedIn(finalReadsIn(history, specOfWorkload(workload)?.observers ?? []));
   if (missed.size === 0) return;
   const keys = [...missed.keys()];
   const reads = perKeyGroups({
-    groups: concurrency,
+    groups: config.concurrency,
     key: (index) => keys[index] ?? null,
     generator: (key) => concat(missed.get(key)!.map(untilServed)),
   });

@@ -72,7 +72,7 @@ export function* recoveryWrite(run: FinishedRun): Iterable<Step> {
 
 /** Whether the writes after the last successful one failed too often, and for too long, to be bad luck. */
 function haveStopped(run: FinishedRun, writes: readonly Operation[], lastWrite: Operation): boolean {
-  if (run.isDirected) return false;
+  if (run.director !== undefined) return false;
   const failures = writes
     .slice(writes.indexOf(lastWrite) + 1)
     .flatMap(({ completion }) =>

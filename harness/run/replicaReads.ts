@@ -21,7 +21,8 @@ export function* replicaReads(run: FinishedRun, options: RunnerOptions): Iterabl
     if (mayCut) yield* readWithoutEachNode(run);
     return;
   }
-  const serving = run.isPartlyReplicated ? [] : yield* surveyReplicas(run);
+  const isPartlyReplicated = Number(run.config.options['n']) < roster.nodes.length;
+  const serving = isPartlyReplicated ? [] : yield* surveyReplicas(run);
   const direct = serving === null || serving.length < 2 ? [] : serving;
   const isIntact = serving !== null;
   const isComparedThroughProxy =

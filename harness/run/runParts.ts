@@ -2,27 +2,33 @@
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
 import { ClientPool } from '../client/clientPool.ts';
+import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { ConvergenceTiming } from '../contract/claim.ts';
+import { testsReferenceModel } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
+import { stretchOf } from '../contract/pace.ts';
+import { applies } from '../contract/revisions.ts';
 import type { FirstWrite } from '../contract/runtime.ts';
+import { isOfAbsences } from '../faults/heldFault.ts';
+import { isOfSituation } from '../faults/situationEntries.ts';
+import { Absences } from './absences/absences.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import type { DirectedRun, Director } from './director.ts';
 import { FaultInjection } from './faultInjection.ts';
-import { faultPolicyOf } from './faultPolicy.ts';
-import { FaultScripts } from './faultScripts.ts';
 import { firstWriteOf } from './firstWrite.ts';
+import { Overtime } from './overtime.ts';
 import { catchUpMs } from './progress/catchUp.ts';
 import { ProgressCheck } from './progress/progressCheck.ts';
-import { Recovery } from './recovery.ts';
-import { recoveryPolicyOf } from './recoveryPolicy.ts';
+import { probeOf, Recovery } from './recovery.ts';
 import { ResponseFacts } from './responseFacts.ts';
 import { RouteCheck } from './routeCheck.ts';
-import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
+import { checkedLevels, timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { RunRefusals } from './runRefusals.ts';
 import { RuntimePort } from './runtimePort.ts';
 import { randomRunFor, sessionsFor, settlingFor } from './sessions.ts';
+import { SituationPlayer } from './situations/player.ts';
 import { StatePolls } from './state/statePolls.ts';
 import { StateWatch } from './state/stateWatch.ts';
 import type { WatchingPart } from './watchingPart.ts';
@@ -54,7 +60,10 @@ export class RunParts implements DirectedRun {
   readonly recovery: Recovery;
   /** If set, drives the main phase instead of the generator and the schedule. */
   readonly director: Director | undefined;
-  readonly scripts: FaultScripts;
+  /** They inject faults beside the workload: situations until the time limit, and absences after it. */
+  readonly scripts: readonly (SituationPlayer | Absences)[];
+  readonly absences: Absences | undefined;
+  readonly overtime: Overtime | undefined;
   readonly states: StateWatch | undefined;
   readonly statePolls: StatePolls | undefined;
   /** In the order in which they hear of things, on which a seed's run depends. */
@@ -63,7 +72,7 @@ export class RunParts implements DirectedRun {
   private readonly phases: Phases;
 
   constructor(options: RunnerOptions, phases: Phases) {
-    const { config, description, profile = keyValueProfile } = options;
+    const { config, description, overtimeMs, profile = keyValueProfile } = options;
     const { claim, roster } = description;
     const { port, requests, history } = this;
     const timings = { ...timingsDefault, ...options.timings };
@@ -79,12 +88,19 @@ export class RunParts implements DirectedRun {
     const refusals = new RunRefusals({ ...options, profile, entrances: roster.entrances });
     this.firstWrite = refusals.after(this.progress.observing(firstWriteOf({ ...options, profile, timings })));
     const clients = (this.clients = this.createClients(refusals));
-    this.faults = this.createFaults();
+    const onStatus = this.progress.watch.onStatus.bind(this.progress.watch);
+    this.faults = new FaultInjection(
+      { ...phases, port, requests, profile, timings, clients, onStatus },
+      options,
+    );
     this.responses = new ResponseFacts({ profile, claim, clients, history });
     this.routeCheck = new RouteCheck({ port, requests, clients, timeoutMs: timings.attemptTimeoutMs });
     this.recovery = this.createRecovery();
     this.director = options.lead?.(this);
-    this.scripts = new FaultScripts(this, options);
+    const situations = config.schedule.some(isOfSituation) ? new SituationPlayer(this, options) : undefined;
+    this.absences = config.schedule.some(isOfAbsences) ? new Absences(this, options) : undefined;
+    this.scripts = [situations, this.absences].filter((script) => script !== undefined);
+    this.overtime = overtimeMs === undefined || this.director ? undefined : new Overtime(config, overtimeMs);
     this.states = this.watchStates();
     this.statePolls =
       options.sampling === 'polled' && this.states ? new StatePolls(this.states, requests, port) : undefined;
@@ -95,7 +111,8 @@ export class RunParts implements DirectedRun {
       refusals,
       this.statePolls,
       this.states,
-      this.scripts,
+      this.overtime,
+      ...this.scripts,
       this.director ?? this.faults,
     ].filter((part) => part !== undefined);
   }
@@ -114,7 +131,7 @@ export class RunParts implements DirectedRun {
       deduplicates,
       sessions: sessionsFor(claim, config.guarantee),
       converges: this.settling,
-      ...(lead === undefined && randomRunFor(claim, config.guarantee, revision)),
+      ...(lead === undefined && randomRunFor(claim, checkedLevels(this.options), revision)),
       attemptTimeoutMs: timings.attemptTimeoutMs,
       operationTimeoutMs: timings.operationTimeoutMs,
       prng: createPrng(config.seed).fork('run'),
@@ -139,30 +156,24 @@ export class RunParts implements DirectedRun {
     for (const part of this.watching) part.observe?.(op, this.port.nowNs);
   }
 
-  private createFaults(): FaultInjection {
-    const { port, requests, profile, timings, clients } = this;
-    return new FaultInjection({
-      ...faultPolicyOf(this.options),
-      port,
-      requests,
-      profile,
-      timings,
-      clients,
-      onStatus: (node, named) => this.progress.watch.onStatus(node, named),
-      onHealed: this.phases.onHealed,
-    });
-  }
-
   private createRecovery(): Recovery {
-    const { fronts } = this.options.description.roster;
+    const { config, description, workload, state, revision } = this.options;
+    const { profile } = this;
+    const quietMs = applies('quiet-recovery', revision) ? (this.options.quietMs ?? 0) : 0;
+    const showsFollowing = state?.raft !== undefined || testsReferenceModel(config);
     return new Recovery({
-      ...recoveryPolicyOf(this.options),
-      nodes: () => (fronts.length > 0 ? this.entrances : this.faults.nodes),
+      nodes: () => (description.roster.fronts.length > 0 ? this.entrances : this.faults.nodes),
       down: () => this.faults.down,
+      profile,
+      // A probe is a read, which could refresh what a node has cached.
+      probe: quietMs > 0 ? null : probeOf(workload, serviceOf(profile)),
       followed: (node) => this.states?.followedBy(node),
+      trustsRefusals: !showsFollowing && applies('prompt-recovery', revision),
       requests: this.requests,
       onResponse: (node) => this.responses.onProbed(node),
       attemptTimeoutMs: this.timings.attemptTimeoutMs,
+      stretch: stretchOf(description.pace.value),
+      quietMs,
     });
   }
 

@@ -5,7 +5,7 @@
  *   warm-up → faults → heal → recovery → final reads → done
  *   └── the main generator ──┘    └ no new operations; the open ones end ┘
  *
- * The main generator may outlast the time limit (overtime.ts, faultScripts.ts). The phase of the final reads also
+ * The main generator may outlast the time limit (overtime.ts, absences/). The phase of the final reads also
  * collects any evidence that is still missing (followUps.ts). The parts that do the work and watch it are in runParts.ts.
  *
  * A missing report cannot hang it, because attempts, action batches and phases all have deadlines. It is
@@ -21,7 +21,6 @@ import { faultyPhase } from '../faults/schedule.ts';
 import { list } from '../generator/leaves.ts';
 import type { Next } from './director.ts';
 import { FollowUps, followUpsMs } from './followUps.ts';
-import { overtimeOf, type Overtime } from './overtime.ts';
 import { RunParts } from './runParts.ts';
 import type { RunnerOptions } from './runnerOptions.ts';
 import type { TimerName } from './runtimePort.ts';
@@ -33,7 +32,6 @@ export class Runner implements Run {
   readonly watcher: Run['watcher'];
   private readonly options: RunnerOptions;
   private readonly parts: RunParts;
-  private readonly overtime: Overtime | undefined;
   private readonly warnings: Phrase[] = [];
   private followUps: FollowUps | undefined;
   private phase: Phase = 'warm-up';
@@ -53,7 +51,6 @@ export class Runner implements Run {
     this.followUpsMs = followUpsMs(parts, options);
     this.states = parts.states;
     this.watcher = options.stalls && parts.progress.watch;
-    this.overtime = parts.director ? undefined : overtimeOf(options, parts.history);
   }
 
   on(report: Report, nowNs: number): readonly Command[] {
@@ -187,10 +184,10 @@ export class Runner implements Run {
 
   /** Handles the deadline of the current phase. */
   private onPhaseEnd(): void {
-    const { port, clients, faults, scripts } = this.parts;
+    const { port, clients, faults, absences, overtime } = this.parts;
     if (this.phase === 'faults') {
-      const heldUntilMs = faults.holdUntilMs() ?? scripts.holdUntilMs();
-      const untilMs = heldUntilMs ?? this.overtime?.untilMs(port.elapsedMs()) ?? null;
+      const heldUntilMs = faults.holdUntilMs() ?? absences?.holdUntilMs();
+      const untilMs = heldUntilMs ?? overtime?.untilMs(port.elapsedMs()) ?? null;
       return untilMs === null ? this.heal() : port.timers.set('phase', port.atMs(untilMs));
     }
     if (this.phase === 'recovery') this.recoveryOverdue = true;
@@ -212,7 +209,10 @@ export class Runner implements Run {
       case 'warm-up':
       case 'faults':
         if (faults.isOpening) return;
-        scripts.advance();
+        if (scripts.length > 0) {
+          const dueNs = scripts.flatMap((script) => script.advance() ?? []);
+          port.timers.set('situation', dueNs.length === 0 ? null : Math.min(...dueNs));
+        }
         return this.scheduleNext((director ?? clients).dispatch(port.nowNs), () =>
           this.stall === undefined ? this.heal() : this.finish(),
         );
@@ -238,7 +238,7 @@ export class Runner implements Run {
     const { port, clients, faults, scripts, director, timings } = this.parts;
     director?.onEnd?.(this.interrupted);
     if (director?.skipsHealing === true) return this.finish();
-    scripts.onEnd();
+    for (const script of scripts) script.onEnd();
     this.phase = 'heal';
     port.timers.set('phase', null);
     port.timers.set('generator', null);

@@ -1,4 +1,5 @@
 /** Client behavior for the guarantee being checked: session affinity, and how long final reads continue. */
+import type { ClientPoolOptions } from '../client/clientPoolOptions.ts';
 import type { Claim, Sessions, ConvergenceTiming } from '../contract/claim.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
@@ -31,39 +32,21 @@ export function settlingFor(
   return claim.converges ?? (requested === 'convergence' ? settlingDefault : undefined);
 }
 
-/** Whether the verdict depends on the final reads: replicas must converge, or acknowledged writes must survive. */
-function checksFinalState(claim: Pick<Claim, 'guarantees'>, requested: Guarantee | null): boolean {
-  const levels = requested === null ? claim.guarantees : [requested];
-  const finalLevels = ['convergence', 'no-lost-writes', 'strong-snapshot-isolation'] as const;
-  return levels.some((level) => finalLevels.some((final) => implies(level, final)));
-}
-
-/**
- * Whether a run leaves keys alone for its final reads, and whether it does so for writes that a failover may undo. A
- * run that forbids stale reads sees a rollback in its ordinary reads, and finds fewer stale reads if its keys change early.
- */
-function sparingFor(
-  claim: Pick<Claim, 'guarantees' | 'writeOrder'>,
-  requested: Guarantee | null,
-  revision: number | undefined,
-): { readonly sparesKeys: boolean; readonly mayRollBack: boolean } {
-  const levels = requested === null ? claim.guarantees : [requested];
-  const forbidsLosses = levels.some((level) => implies(level, 'no-lost-writes'));
-  const forbidsStaleReads = levels.some((level) => implies(level, 'regular'));
-  const mayHideLoss = forbidsLosses && !forbidsStaleReads && claim.writeOrder !== 'merged';
-  return {
-    sparesKeys: checksFinalState(claim, requested),
-    mayRollBack: mayHideLoss && applies('uncovered-rollbacks', revision),
-  };
-}
-
-/** What the clients do by themselves unless a script drives the run. */
+/** What the clients do by themselves unless a script drives the run. `levels` are those that will be checked. */
 export function randomRunFor(
-  claim: Pick<Claim, 'guarantees' | 'writeOrder'>,
-  requested: Guarantee | null,
+  { writeOrder }: Claim,
+  levels: readonly Guarantee[],
   revision: number | undefined,
-): ReturnType<typeof sparingFor> & { readonly asksEveryNode: boolean } {
-  return { ...sparingFor(claim, requested, revision), asksEveryNode: applies('every-node-asked', revision) };
+): Pick<ClientPoolOptions, 'sparesKeys' | 'mayRollBack' | 'asksEveryNode'> {
+  const checks = (weaker: Guarantee): boolean => levels.some((level) => implies(level, weaker));
+  // A run that forbids stale reads sees a rollback in its ordinary reads, and finds fewer stale reads if its keys change early.
+  const mayHideLoss = checks('no-lost-writes') && !checks('regular') && writeOrder !== 'merged';
+  return {
+    // The verdict on these depends on the final reads.
+    sparesKeys: checks('convergence') || checks('no-lost-writes') || checks('strong-snapshot-isolation'),
+    mayRollBack: mayHideLoss && applies('uncovered-rollbacks', revision),
+    asksEveryNode: applies('every-node-asked', revision),
+  };
 }
 
 /** Warns if the claim requires clients to stay on one node but they moved, so the run says nothing about it. */

@@ -10,21 +10,22 @@ import type { NodeId } from '../../base/ids.ts';
 import { createPrng } from '../../base/prng.ts';
 import { waitingWritesMax } from '../../client/waitingWrites.ts';
 import { absenceEvent, absenceLimits, type Absence } from '../../contract/absence.ts';
-import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
+import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
-import { ordinaryPace, paceOf } from '../../contract/pace.ts';
+import { ordinaryPace } from '../../contract/pace.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { isOfAbsences } from '../../faults/heldFault.ts';
-import { writesIn } from '../../generator/writes.ts';
 import type { DirectedRun } from '../director.ts';
 import { FaultSteps, type StartedFault } from '../faultSteps.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
-import { programPaceMinMs, Reactions } from '../situations/reactions.ts';
+import { Reactions } from '../situations/reactions.ts';
 import { Stage } from '../situations/stage.ts';
 import { waitUntil, type Waits } from '../waits.ts';
 
+/** How often a run that is past its time limit asks whether they are over. */
+const stepMs = 100;
 /** After this many absences without service, the system evidently needs its nodes, and the remaining ones are short. */
 const vainMax = 2;
 /** Timers are drawn at random, so a node stays away this much longer than the longest takeover so far. */
@@ -40,8 +41,7 @@ export function absencesMaxMs({ schedule, nodes }: RunConfig): number {
 }
 
 export class Absences {
-  /** Set once every turn is over. */
-  isDone = false;
+  private isDone = false;
   private readonly run: DirectedRun;
   private readonly options: RunnerOptions;
   private readonly steps: FaultSteps;
@@ -53,18 +53,11 @@ export class Absences {
   private hasFaultFailed = false;
 
   constructor(run: DirectedRun, options: RunnerOptions) {
-    const { config, workload } = options;
     this.run = run;
     this.options = options;
     this.steps = new FaultSteps(run);
-    this.reactions = new Reactions({
-      run,
-      isWrite: writesIn([], workload),
-      mayFailOver: true,
-      isDelayed: () => false,
-      paceMinMs: testsReferenceModel(config) ? 0 : programPaceMinMs,
-    });
-    this.script = this.playAll(config.schedule.filter(isOfAbsences));
+    this.reactions = new Reactions({ ...options, run, mayFailOver: true, isDelayed: () => false });
+    this.script = this.playAll(options.config.schedule.filter(isOfAbsences));
   }
 
   /** Takes every step that is possible now. Returns when to call again if nothing happens earlier. */
@@ -72,7 +65,11 @@ export class Absences {
     return this.script.next().value?.untilNs ?? null;
   }
 
-  /** Receives each event of the history. */
+  /** Call it from the time limit on. Returns when to ask again, or null once every turn is over. */
+  holdUntilMs(): number | null {
+    return this.isDone ? null : Math.round(this.run.port.elapsedMs()) + stepMs;
+  }
+
   observe(op: Op): void {
     if (op.process !== 'nemesis') this.reactions.observe(op);
     else if (attemptOf(decodeFaultEvent(op))?.failure !== undefined) this.hasFaultFailed = true;
@@ -85,13 +82,16 @@ export class Absences {
 
   private *playAll(entries: readonly ScheduleEntry[]): Waits {
     const { port } = this.run;
-    const { config } = this.options;
+    const { config, description } = this.options;
     const [first, ...further] = entries.filter(({ atMs }) => atMs <= config.timeLimitSeconds * 1000);
     if (first !== undefined) {
       yield* waitUntil(port, () => false, port.atMs(first.atMs));
       yield* this.playRound(first);
       // The run's other faults were then too short to bring about a takeover.
-      const allowedSeconds = Math.max(ordinaryPace.failoverSeconds, paceOf(config)?.failoverSeconds ?? 0);
+      const allowedSeconds = Math.max(
+        ordinaryPace.failoverSeconds,
+        description.pace.value?.failoverSeconds ?? 0,
+      );
       if (this.longestMs > 1000 * allowedSeconds) for (const entry of further) yield* this.playRound(entry);
     }
     this.isDone = true;

@@ -154,7 +154,8 @@ function* readAll(
 
 /** Keeps as many reads in flight as the run has clients. */
 function* readOnce(run: FinishedRun, reads: readonly FinalRead[], responses: Map<FinalRead, string>): Waits {
-  const { port, requests, workload, profile, roster, timings, concurrency } = run;
+  const { port, requests, workload, profile, roster, timings } = run;
+  const { concurrency } = run.config;
   let open = 0;
   for (const [at, read] of reads.entries()) {
     yield* waitUntil(port, () => open < concurrency);

@@ -8,7 +8,6 @@
  * other nodes.
  */
 import { createPrng } from '../../base/prng.ts';
-import { testsReferenceModel } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { situationEvents, type SituationName, type TurnOutcome } from '../../contract/situation.ts';
@@ -22,7 +21,7 @@ import { FaultSteps } from '../faultSteps.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
 import { endingAt, waitUntil, type Waits } from '../waits.ts';
 import { situations } from './index.ts';
-import { programPaceMinMs, Reactions } from './reactions.ts';
+import { Reactions } from './reactions.ts';
 import { delay } from './means.ts';
 import { Stage } from './stage.ts';
 import { TurnRecord } from './turnRecord.ts';
@@ -38,16 +37,15 @@ export class SituationPlayer {
   private record: TurnRecord | undefined;
 
   constructor(run: DirectedRun, options: RunnerOptions) {
-    const { config, workload } = options;
+    const { config } = options;
     this.run = run;
     this.options = options;
     this.steps = new FaultSteps(run);
     this.reactions = new Reactions({
+      ...options,
       run,
-      isWrite: writesIn([], workload),
       mayFailOver: config.failover !== undefined && config.failover !== 'fixed-leader',
       isDelayed: () => [...this.steps.active].some(({ fault }) => delay.includes(fault)),
-      paceMinMs: testsReferenceModel(config) ? 0 : programPaceMinMs,
     });
     this.script = this.playAll();
   }
@@ -64,7 +62,6 @@ export class SituationPlayer {
     this.endTurn('cut-short');
   }
 
-  /** Receives each event of the history. */
   observe(op: Op): void {
     if (op.process !== 'nemesis' || this.stage?.isAside !== true) this.record?.observe(op);
     if (op.process !== 'nemesis') return this.reactions.observe(op);

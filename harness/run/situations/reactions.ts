@@ -3,19 +3,18 @@
  * a limit, in multiples of the system's pace, so a system that does not react only costs time.
  */
 import type { NodeId } from '../../base/ids.ts';
+import { testsReferenceModel } from '../../contract/config.ts';
 import type { Op, Process } from '../../contract/event.ts';
-import { hasWritten, type IsWrite } from '../../generator/writes.ts';
+import { hasWritten, writesIn, type IsWrite } from '../../generator/writes.ts';
 import type { DirectedRun } from '../director.ts';
+import type { RunnerOptions } from '../runnerOptions.ts';
 import type { Waits } from '../waits.ts';
 
-export interface ReactionsOptions {
+export interface ReactionsOptions extends Pick<RunnerOptions, 'config' | 'workload'> {
   readonly run: DirectedRun;
-  readonly isWrite: IsWrite;
   readonly mayFailOver: boolean;
   /** Whether a fault delays messages now. */
   readonly isDelayed: () => boolean;
-  /** The least pace to assume. */
-  readonly paceMinMs: number;
 }
 
 /** The acknowledged writes that some nodes got after a wait began. */
@@ -26,7 +25,7 @@ interface WriteCount {
 }
 
 /** Any program may have a leader that it does not show, or timeouts of about a second. */
-export const programPaceMinMs = 1000;
+const programPaceMinMs = 1000;
 
 /** The limits of the waits, as multiples of the pace. */
 const paces = { reaction: 5, unlikelyReaction: 1, furtherWrites: 0.5 } as const;
@@ -37,6 +36,7 @@ export class Reactions {
   /** How many writes the clients have invoked. */
   invokedWrites = 0;
   private readonly options: ReactionsOptions;
+  private readonly isWrite: IsWrite;
   /** In a workload without writes, such as `echo`, every operation stands for one. */
   private hasWrites = false;
   private writes: WriteCount | undefined;
@@ -45,20 +45,21 @@ export class Reactions {
 
   constructor(options: ReactionsOptions) {
     this.options = options;
+    this.isWrite = writesIn([], options.workload);
     if (!options.mayFailOver) this.failsOver = false;
   }
 
   /** The longest that the system is known to need before it serves again. */
   get paceMs(): number {
-    const { run, paceMinMs } = this.options;
-    return Math.max(paceMinMs, run.progress.paceMs);
+    const { run, config } = this.options;
+    return Math.max(testsReferenceModel(config) ? 0 : programPaceMinMs, run.progress.paceMs);
   }
 
   /** Receives each event of the clients. */
   observe(op: Op): void {
     const { writes } = this;
     if (op.type === 'invoke') {
-      const isWrite = this.options.isWrite(op);
+      const isWrite = this.isWrite(op);
       this.hasWrites ||= isWrite;
       if (this.hasWrites && !isWrite) return;
       this.invokedWrites++;
