@@ -1,6 +1,7 @@
 /** The files of a hand-out besides the starter node: submission.json, the public rubric and a README. */
 import { stringify } from 'yaml';
 import type { ProgramRules, Rubric, ToolVersion } from '../../contract/grading.ts';
+import { directedTestNamed, faultsIn } from '../../directed/index.ts';
 import { manifestFiles, type Files } from '../rubrics/teacherFiles.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { isLeading, readme } from './readme.ts';
@@ -52,6 +53,11 @@ function statesRefusals(spec: HandoutSpec): boolean {
   return starterOf(spec) !== undefined && spec.rubric.api === undefined && isLeading(spec.model);
 }
 
+function skewsClocks({ items }: Rubric): boolean {
+  const tests = items.flatMap((item) => item.tests ?? []).flatMap((name) => directedTestNamed(name) ?? []);
+  return tests.some((test) => faultsIn(test).includes('clock'));
+}
+
 export function handoutFiles(spec: HandoutSpec): Files {
   const { rubric, model, template, language, tools = [], packages = [] } = spec;
   const { program, ending } = templates[template];
@@ -64,6 +70,7 @@ export function handoutFiles(spec: HandoutSpec): Files {
     run: [program, `node.${ending}`, '--id', '{id}', '--port', '{port}', '--peers', '{peerPorts}'],
     ...(statesRefusals(spec) && { api: { operations: { cas: { refusals: { unmet: { status: 409 } } } } } }),
     ...(starterOf(spec) && { state: '/state' }),
+    ...(skewsClocks(published) && { survivesClockSkew: true }),
     ...rules,
     ...(Object.keys(options).length > 0 && { options }),
   };

@@ -53,19 +53,19 @@ describe('the plan of an item', () => {
     assert.match(demanded.program.rules ?? '', /"survivesPowerLoss":true/);
   });
 
-  it('claims to survive clock skew if the rubric does, whatever the student claims', () => {
+  it("ignores a student's own claim to survive clock skew", () => {
     const rubric: Rubric = {
       title: 'Lab',
       model: 'quorum',
       items: [{ id: 'faults', title: 'Faults', points: 1, random: {} }],
     };
-    const claimUnder = (rules: Partial<Rubric>) => {
-      const graded = { folder: ana(), rubric: { ...rubric, ...rules } };
-      return JSON.parse(planItem(graded, rubric.items[0]!, 'netns').program.rules!).survivesClockSkew;
+    const rulesOfItem = () => {
+      const graded = { folder: ana(), rubric };
+      return planItem(graded, rubric.items[0]!, 'netns').program.rules!;
     };
     for (const fields of [{ survivesClockSkew: true }, { options: { timestamps: 'logical' } }]) {
       submit({ model: 'quorum', ...fields });
-      assert.equal(claimUnder({}), false);
+      assert.match(rulesOfItem(), /"survivesClockSkew":false/);
     }
   });
 
