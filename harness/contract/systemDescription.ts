@@ -2,7 +2,8 @@
  * What is known about the system under test, as one plain value. The planner resolves it from the system's definition and the
  * run's settings. Runs, checks and reports read it, so they do not depend on how the system was defined, or on its name.
  */
-import type { ApiProfile } from './apiProfile.ts';
+import type { ActionKind } from './action.ts';
+import type { ApiProfile, DeclaredRefusals } from './apiProfile.ts';
 import type { Claim } from './claim.ts';
 import { testsReferenceModel, type MaelstromProgram, type RunConfig, type SystemConfig } from './config.ts';
 import { stated, type Fact } from './fact.ts';
@@ -34,6 +35,8 @@ export interface SystemDescription {
   readonly catchesUp: boolean;
   /** Whether a write may be sent again with the same Request-Id. */
   readonly deduplicates: boolean;
+  /** The stated responses by which it refuses each kind of action. A run may observe those of other kinds (client/refusals.ts). */
+  readonly refusals: Readonly<Partial<Record<ActionKind, DeclaredRefusals>>>;
   /** How long its nodes wait for a silent leader. A program does not have the timeouts of its model. */
   readonly failoverTimeoutMs: Fact<number>;
   readonly pace: Fact<Pace>;
@@ -54,7 +57,7 @@ const nothingClaimed: Claim = { guarantees: [], because: 'it claims nothing' };
 export function describeSystem(
   definition: Definition,
   config: DescribedConfig,
-  profile: Pick<ApiProfile, 'writesAtFirst'> = {},
+  profile: Pick<ApiProfile, 'operations' | 'writesAtFirst'> = { operations: {} },
   revision?: number,
 ): SystemDescription {
   const { options, nodes, submission } = config;
@@ -72,6 +75,7 @@ export function describeSystem(
     service: serviceDemandOf(definition, config, roster, profile.writesAtFirst === true),
     catchesUp: protocol === 'raft' || claim.catchesUp === true,
     deduplicates: typeof deduplicates === 'function' ? deduplicates(options) : deduplicates,
+    refusals: refusalsIn(profile),
     failoverTimeoutMs: stated(timeoutMs ?? undefined),
     pace: stated(paceOf(config)),
     size: stated(submission === undefined ? definition.nodesDefault : submission.manifest.nodes),
@@ -92,6 +96,11 @@ function survivedIn(
     ? claimsClockSkew(manifest)
     : manifest.survivesClockSkew !== false;
   return isClaimed ? kinds : kinds?.filter((kind) => kind !== 'clocks');
+}
+
+function refusalsIn({ operations }: Pick<ApiProfile, 'operations'>): SystemDescription['refusals'] {
+  const declaring = Object.entries(operations).filter(([, { refusals }]) => refusals !== undefined);
+  return Object.fromEntries(declaring.map(([kind, { refusals }]) => [kind, refusals]));
 }
 
 function durabilityIn({ submission, maelstrom }: SystemConfig): Durability | undefined {

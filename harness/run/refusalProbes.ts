@@ -54,11 +54,7 @@ export class RefusalProbes {
     const service = serviceOf(profile);
     for (const kind of kinds) {
       const questions = questionsByKind[kind];
-      const declared = profile.operations[kind]?.refusals;
-      // Declared refusals are probed too, so that stating an assumption leaves a seed its run.
-      const isSkipped = declared !== undefined && (this.isEarlier || Object.keys(declared).length === 0);
-      if (questions !== undefined && service.hasKeys(kind) && !isSkipped)
-        yield* this.learn(kind, questions, writer);
+      if (questions !== undefined && service.hasKeys(kind)) yield* this.learn(kind, questions, writer);
     }
   }
 

@@ -85,7 +85,7 @@ export class RunParts implements DirectedRun {
     this.settling = settlingFor(claim, config.guarantee);
     this.progress = new ProgressCheck({ ...options, port, requests, profile, timings });
     this.catchUpMs = catchUpMs(this.progress, options);
-    const refusals = new RunRefusals({ ...options, profile, entrances: roster.entrances });
+    const refusals = new RunRefusals({ ...options, profile });
     this.firstWrite = refusals.after(this.progress.observing(firstWriteOf({ ...options, profile, timings })));
     const clients = (this.clients = this.createClients(refusals));
     const onStatus = this.progress.watch.onStatus.bind(this.progress.watch);

@@ -1,5 +1,4 @@
 /** Sets up how a run reads refusals (client/refusals.ts), and probes a program for them where linearizability is checked. */
-import type { NodeId } from '../base/ids.ts';
 import { RefusalReader } from '../client/refusals.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
@@ -14,7 +13,7 @@ import { EarlierReader } from './earlierRefusals.ts';
 import { RefusalProbes } from './refusalProbes.ts';
 import { checkedLevels, type RunnerOptions } from './runnerOptions.ts';
 
-type Options = RunnerOptions & { readonly profile: ApiProfile; readonly entrances: readonly NodeId[] };
+type Options = RunnerOptions & { readonly profile: ApiProfile };
 
 export class RunRefusals {
   /** Undefined in the revisions that record no refusals. */
@@ -35,12 +34,18 @@ export class RunRefusals {
   /** The same write, followed by the probes if the program's protocol leaves doubts. */
   after(write: FirstWrite | undefined): FirstWrite | undefined {
     const { reader } = this;
-    const { profile, workload, entrances } = this.options;
+    const { description, profile, workload } = this.options;
+    const { entrances } = description.roster;
     if (write === undefined || reader === undefined || !this.isProbed) return write;
     if (profile.isForeign !== true || profile.isTranslated === true) return write;
     // An operation that can be refused has the name of its action.
     const sent = specOfWorkload(workload)?.operations.map(({ f }) => f) ?? [];
-    const kinds = (Object.keys(profile.operations) as ActionKind[]).filter((kind) => sent.includes(kind));
+    const kinds = (Object.keys(profile.operations) as ActionKind[]).filter((kind) => {
+      const stated = description.refusals[kind];
+      // Stated refusals are probed too, so that stating an assumption leaves a seed its run.
+      const isSkipped = stated && (reader instanceof EarlierReader || Object.keys(stated).length === 0);
+      return sent.includes(kind) && !isSkipped;
+    });
     const nodes = profile.writesAtFirst === true ? entrances.slice(0, 1) : entrances;
     const probes = new RefusalProbes({ profile, kinds, nodes, reader });
     return { ...write, afterwards: (writer) => probes.play(writer) };
