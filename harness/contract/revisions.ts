@@ -108,6 +108,8 @@ const since = {
   'repeated-edge-reads': 4,
   /** A Maelstrom program's refusal is recorded without the status that its client makes up. */
   'maelstrom-refusals': 4,
+  /** A stopped program has all its time to shut down, even if its restart is due (simulator/virtualCluster.ts). */
+  'whole-shutdowns': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -76,6 +76,7 @@ interface Instance {
   unread: string;
   isReady: boolean;
   isTerminating: boolean;
+  gotSigterm?: true;
 }
 
 /** The `{dataDir}` of every node. */
@@ -142,6 +143,10 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   /** Whether it has started and has not been told to end. It may be paused. */
   get isUp(): boolean {
     return this.instance?.isTerminating === false;
+  }
+
+  get isStopping(): boolean {
+    return this.instance?.gotSigterm === true && applies('whole-shutdowns', this.setup.revision);
   }
 
   get isRunning(): boolean {
@@ -241,6 +246,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const { instance } = this;
     if (instance === null) return;
     instance.isTerminating = true;
+    instance.gotSigterm = true;
     this.schedule(0, () => instance.guest?.terminate() === true || this.end());
     this.setup.simulation.scheduler.after(graceUs, () => this.instance === instance && this.end());
   }

@@ -41,6 +41,8 @@ export interface VirtualNode {
   clockOffsetMs: number;
   /** False while it is down or paused. */
   readonly isRunning: boolean;
+  /** True while it shuts down after `stop`, which takes a limited time. Its next start waits for that. */
+  readonly isStopping?: boolean;
   /** Does nothing but call `ready` if the node is up. `ready` receives the problem if it does not come up. */
   start(ready: (problem: string | null) => void, env?: Variables): void;
   /** With `damage`, the node also loses power. */
@@ -62,6 +64,9 @@ export interface ActionParts {
   /** Adds a node with an empty disk. Absent if the membership is fixed. */
   readonly create?: (id: NodeId) => void;
 }
+
+/** How often a start looks whether the node's last process has ended. */
+const stoppingPollUs = 10_000;
 
 export class ClusterActions {
   readonly applied = new EffectCounter();
@@ -146,10 +151,12 @@ export class ClusterActions {
     const { scheduler, start, prng, nodeOf } = this.parts;
     const token = ++this.startCount;
     this.starts.set(node, token);
-    scheduler.after(sampleUs(start, prng), () => {
+    const begin = (): void => {
       if (this.starts.get(node) !== token) return finish(message('killed-before-ready', { node }).text);
+      if (nodeOf(node).isStopping === true) return scheduler.after(stoppingPollUs, begin);
       this.starts.delete(node);
       nodeOf(node).start(finish, env);
-    });
+    };
+    scheduler.after(sampleUs(start, prng), begin);
   }
 }
