@@ -1,5 +1,6 @@
 /** Shared code for transactional workloads: key selection and final reads. */
-import { fromState, type Generator } from '../harness/generator/index.ts';
+import { applies } from '../harness/contract/revisions.ts';
+import { delay, fromState, type Generator } from '../harness/generator/index.ts';
 import type { Op } from '../harness/contract/event.ts';
 import type { UsedKey, Workload, WorkloadOptions } from '../harness/generator/workload.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
@@ -9,7 +10,7 @@ import type { Prng } from '../harness/base/prng.ts';
 import type { Json } from '../harness/base/json.ts';
 import { rwRegister } from '../harness/specs/txn.ts';
 import { repeatedInTransaction } from './edgeCases.ts';
-import { finalKeys } from './singleKey.ts';
+import { finalKeys, finalRetryMs } from './singleKey.ts';
 
 const defaults = { keyCount: 5, maxTxnLength: 4, maxWritesPerKey: 40 };
 type Shape = typeof defaults;
@@ -108,13 +109,13 @@ interface FinalReadState {
 }
 
 /** Transactions that read the final keys in batches, retrying each batch until it succeeds. */
-function readAllKeys(_options: WorkloadOptions, keys: readonly UsedKey[]): Generator {
+function readAllKeys({ revision, stretch = 1 }: WorkloadOptions, keys: readonly UsedKey[]): Generator {
   const chosen = finalKeys(keys);
   const count = Math.ceil(chosen.length / keysInFinalRead);
   const txnOf = (group: number): readonly Json[] =>
     chosen.slice(group * keysInFinalRead, (group + 1) * keysInFinalRead).map(({ key }) => ['r', key, null]);
   const groups = Array.from({ length: count }, (_, group) => group);
-  return fromState<FinalReadState>(
+  const reads = fromState<FinalReadState>(
     { groups, open: new Map(), attempts: finalAttempts * count },
     {
       next: ({ groups: [group, ...others], open, attempts }, context) => {
@@ -138,4 +139,8 @@ function readAllKeys(_options: WorkloadOptions, keys: readonly UsedKey[]): Gener
       },
     },
   );
+  // Without pauses, a brief conflict or a rate limit would use up all attempts within milliseconds.
+  return applies('paced-final-transactions', revision) && count > 0
+    ? delay((finalRetryMs * stretch) / count, reads)
+    : reads;
 }

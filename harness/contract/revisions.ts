@@ -110,6 +110,8 @@ const since = {
   'maelstrom-refusals': 4,
   /** A stopped program has all its time to shut down, even if its restart is due (simulator/virtualCluster.ts). */
   'whole-shutdowns': 4,
+  /** The final reads of a transactional workload spread their attempts over five seconds (workloads/transactions.ts). */
+  'paced-final-transactions': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

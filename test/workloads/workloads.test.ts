@@ -265,4 +265,10 @@ describe('single-key workloads', () => {
     assert.equal(succeeded.length, new Set(succeeded).size, 'each once');
     assert.ok(succeeded.length > 1);
   });
+
+  it('spread the attempts of a final transaction over seconds, to outlast a brief conflict', () => {
+    const { finalReads } = runWorkload(workloadNamed('rw-register')!, { durationMs: 500, crashRatio: 1 });
+    const times = finalReads.history.filter(({ type }) => type === 'invoke').map(({ timeNs }) => timeNs);
+    assert.ok(times.at(-1)! - times[0]! > 4e9);
+  });
 });
