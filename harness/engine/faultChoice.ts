@@ -73,6 +73,14 @@ export function whyNotInjectable(
   return kind && (runtime.whyNotInjectable(kind, target) ?? runtime.whyNotHere(kind, target));
 }
 
+/** Replaces a usual fault by the listed ones of its kind, if it is not among them. A program that lists `stop` is not killed. */
+export function asListed(usual: readonly string[], listed: readonly string[] = []): readonly string[] {
+  return usual.flatMap((fault) => {
+    const alike = listed.filter((other) => faultNamed(other)?.kind === faultNamed(fault)?.kind);
+    return alike.length === 0 || alike.includes(fault) ? [fault] : alike;
+  });
+}
+
 /** Resolves `--faults`. Faults that the system does not claim to survive are injected only if they are named. */
 export function chooseFaults(
   text: string | undefined,

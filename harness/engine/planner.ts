@@ -39,7 +39,13 @@ import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
 import { mayFailOver } from '../contract/replication.ts';
 import { withFailover, type FailoverTiming } from './failoverPlan.ts';
-import { chooseFaults, describedFaults, requireInjectable, requireMembership } from './faultChoice.ts';
+import {
+  asListed,
+  chooseFaults,
+  describedFaults,
+  requireInjectable,
+  requireMembership,
+} from './faultChoice.ts';
 import type { readSchedule } from './scheduleFile.ts';
 import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
 import { implies } from '../verdict/levels.ts';
@@ -284,7 +290,7 @@ function planFaults(
   );
   const wanted =
     mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
-    chooseFaults(settings.faults, applicable, model, usual);
+    chooseFaults(settings.faults, applicable, model, asListed(usual, target.onlyFaults));
   const defaultFaults = (settings.faults ?? model.faultsDefault) === undefined ? wanted : undefined;
   // A profile keeps its run for each seed, and its campaign names what it did not inject.
   const faults = defaultFaults && !mix ? possibleAmong(members.length, wanted) : wanted;

@@ -54,6 +54,11 @@ describe('random runs in a hand-out', () => {
     });
   }
 
+  it('stop a node instead of killing it, if only that is listed', async () => {
+    const rules = JSON.stringify({ random: { faults: ['partition', 'stop'] } });
+    assert.deepEqual((await planOf('storage-node', { rules })).config.faults, ['partition', 'stop']);
+  });
+
   it('follow the flags', async () => {
     const { config } = await planOf('g-counter', { faults: 'pause', concurrency: 9 });
     assert.deepEqual([config.faults, config.concurrency], [['pause'], 9]);
