@@ -6,6 +6,7 @@ import { databaseUnits, mongodbUnit } from './databases.ts';
 import { defaultRunUnits } from './defaultRuns.ts';
 import { foundUnits } from './found.ts';
 import { fuzzUnits } from './fuzz.ts';
+import { habitUnits } from './habits.ts';
 import { maelstromUnits } from './maelstrom.ts';
 import { markUnits } from './marks.ts';
 import { modelUnits } from './models.ts';
@@ -105,6 +106,11 @@ export const kinds: readonly Kind[] = [
       'harness/guests/sockets',
       'harness/directed/rounds',
     ],
+  },
+  {
+    module: 'test/long/habits.ts',
+    units: habitUnits,
+    folders: ['test/habits', 'harness/client', 'harness/targets/submission'],
   },
   { module: 'test/long/tables.ts', units: tableUnits, folders: ['nodes/machines'] },
   { module: 'test/long/defaultRuns.ts', units: defaultRunUnits, folders: ['harness/run/situations'] },
