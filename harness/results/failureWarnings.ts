@@ -2,6 +2,7 @@
  * Warns about kinds of operation that never succeeded. Their errors usually reveal a bug in the program or a mistake
  * in the description of its API.
  */
+import { appendTo } from '../checkers/graph/groups.ts';
 import { toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
 import { distinct, joined, message, phrase, type Phrase } from '../contract/messages/index.ts';
@@ -10,14 +11,6 @@ import { isCrashSymptom, withoutStatus } from '../contract/operationError.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
 import { truncate } from '../text/truncate.ts';
-
-interface Failures {
-  /** The first invocation of this kind. */
-  readonly invocation: Op;
-  count: number;
-  hasSucceeded: boolean;
-  readonly failed: Op[];
-}
 
 /** The last lines that a node had printed at the given time. */
 export type PrintedBy = (
@@ -37,25 +30,14 @@ export function failureWarnings(
   actionOf: (invocation: Op) => Action,
   printedBy: PrintedBy = () => undefined,
 ): readonly Phrase[] {
-  const byKind = new Map<string, Failures>();
-  for (const op of history) {
-    const { process, type, f, error } = op;
-    if (process === 'nemesis') continue;
-    const failures: Failures = byKind.get(f) ?? {
-      invocation: op,
-      count: 0,
-      hasSucceeded: false,
-      failed: [],
-    };
-    byKind.set(f, failures);
-    if (type === 'invoke') continue;
-    failures.count++;
-    failures.hasSucceeded ||= type === 'ok';
-    if (error !== undefined) failures.failed.push(op);
-  }
+  const byKind = new Map<string, Op[]>();
+  for (const op of history) if (op.process !== 'nemesis') appendTo(byKind, op.f, op);
   const printed: Phrase[] = [];
-  const warnings = [...byKind].flatMap(([f, { invocation, count, hasSucceeded, failed }]) => {
-    const groups = hasSucceeded ? [] : commonErrors(failed);
+  const warnings = [...byKind].flatMap(([f, events]) => {
+    if (events.some(({ type }) => type === 'ok')) return [];
+    const invocation = events[0]!;
+    const ended = events.filter(({ type }) => type !== 'invoke');
+    const groups = commonErrors(ended.filter(({ error }) => error !== undefined));
     const isTranslated = profile.isTranslated === true;
     const describe = (error: string): Phrase =>
       isTranslated ? storedPhrase(truncate(withoutStatus(error))) : describeError(error);
@@ -69,7 +51,7 @@ export function failureWarnings(
     const route = isTranslated ? path.slice(1) : `${method} ${path}`;
     const details =
       groups.length === 1
-        ? [message('ended-with', { failed: first[1].length, count, why: describe(first[0]) })]
+        ? [message('ended-with', { failed: first[1].length, count: ended.length, why: describe(first[0]) })]
         : groups.map(
             ([error, ops]) =>
               phrase`${[...new Set(ops.map(({ node }) => node))].join(', ')}: ${describe(error)}`,
@@ -102,11 +84,7 @@ function commonErrors(failed: readonly Op[]): readonly (readonly [error: string,
 /** The operations with the most common error. */
 function withMostCommonError(failed: readonly Op[]): readonly Op[] {
   const byError = new Map<string, Op[]>();
-  for (const op of failed) {
-    const group = byError.get(op.error ?? '');
-    if (group === undefined) byError.set(op.error ?? '', [op]);
-    else group.push(op);
-  }
+  for (const op of failed) appendTo(byError, op.error ?? '', op);
   return [...byError.values()].reduce((most, group) => (group.length > most.length ? group : most), []);
 }
 

@@ -27,7 +27,6 @@ export function trafficOf({ valid, probes, operations, checkers }: Results): Tra
 }
 
 interface Metric {
-  readonly meaning: string;
   readonly of: (traffic: Traffic) => number | null;
   readonly format: (value: number) => string;
 }
@@ -36,22 +35,18 @@ const milliseconds = (value: number): string => `${Math.round(value)} ms`;
 
 const metrics: Readonly<Record<string, Metric>> = {
   'msgs-per-op': {
-    meaning: 'messages per operation',
     of: ({ messagesPerOperation }) => messagesPerOperation,
     format: (value) => value.toFixed(1),
   },
   'median-latency': {
-    meaning: 'median time for a value to reach every node',
     of: ({ spreadMs }) => spreadMs?.median ?? null,
     format: milliseconds,
   },
   'max-latency': {
-    meaning: 'longest time for a value to reach every node',
     of: ({ spreadMs }) => spreadMs?.max ?? null,
     format: milliseconds,
   },
   availability: {
-    meaning: 'operations that succeeded',
     of: ({ availability }) => availability,
     format: (value) => `${(100 * value).toFixed(2)} %`,
   },

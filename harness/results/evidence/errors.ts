@@ -1,4 +1,5 @@
 /** Picks the error that best explains why some operations failed, so that a gap can quote it. */
+import { appendTo } from '../../checkers/graph/groups.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Gap } from '../../contract/results.ts';
@@ -7,10 +8,9 @@ import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { noEvent } from '../../history/columns/operations.ts';
 import { nodeOf } from '../../checkers/objects/rows.ts';
+import { shortened } from '../../text/truncate.ts';
 
 export type Cause = Pick<Gap, 'nodes' | 'error'>;
-
-const lengthMax = 200;
 
 /** Followers outnumber their leader, so their redirects would hide its error. */
 function isRedirect(error: string): boolean {
@@ -22,10 +22,7 @@ export function causeOf(history: History, rows: readonly number[]): Cause {
   const byError = new Map<string, number[]>();
   for (const row of rows) {
     const error = errorOf(history, row);
-    if (error === undefined) continue;
-    const group = byError.get(error);
-    if (group === undefined) byError.set(error, [row]);
-    else group.push(row);
+    if (error !== undefined) appendTo(byError, error, row);
   }
   const ranked = [...byError].sort(([, a], [, b]) => b.length - a.length);
   const [error, failed = []] = ranked.find(([text]) => !isRedirect(text)) ?? ranked[0] ?? [];
@@ -49,6 +46,5 @@ export function quoted({ nodes, error }: Cause): Phrase {
 /** Fits a program's message into a headline. */
 export function oneLine(message: string): string {
   const error = decodeError(message);
-  const line = (error.code === 'thrown' ? error.why : message).trim().replaceAll(/\s+/g, ' ');
-  return line.length > lengthMax ? `${line.slice(0, lengthMax)}…` : line;
+  return shortened((error.code === 'thrown' ? error.why : message).trim().replaceAll(/\s+/g, ' '));
 }

@@ -2,6 +2,7 @@
  * The evidence that the final operations succeeded, without which all data may be gone. Errors and timeouts both count
  * as failures. A key that holds no acknowledged data is exempt, because some systems reject unknown keys.
  */
+import { appendTo } from '../../checkers/graph/groups.ts';
 import { idsOf, nodeOf } from '../../checkers/objects/rows.ts';
 import { survivingWrite } from '../../checkers/objects/unreadKeys.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
@@ -84,9 +85,7 @@ function finalsByTarget({ operations }: History, first: number): readonly (reado
   for (let row = first; row < length; row++) {
     if (f[row] !== f[first]) continue;
     const target = key[row] === noName ? `input ${input[row]}` : `key ${key[row]}`;
-    const group = groups.get(target);
-    if (group === undefined) groups.set(target, [row]);
-    else group.push(row);
+    appendTo(groups, target, row);
   }
   return [...groups.values()];
 }
@@ -100,11 +99,7 @@ function dataTest(
   const { f, key, outcome } = history.operations;
   const keyOf = (row: number): number => (spec?.byKey === false ? noName : (key[row] ?? noName));
   const earlier = new Map<number, number[]>();
-  for (let row = 0; row < first; row++) {
-    const rows = earlier.get(keyOf(row));
-    if (rows === undefined) earlier.set(keyOf(row), [row]);
-    else rows.push(row);
-  }
+  for (let row = 0; row < first; row++) appendTo(earlier, keyOf(row), row);
   const observers = idsOf(history, spec?.observers ?? []);
   // Only for a built-in spec is it known which operations remove data.
   const knowsRemovals = spec !== undefined && specs.includes(spec) && observers.size > 0;

@@ -1,7 +1,7 @@
 /** The evidence that reads showed what each node holds. */
 import { appendTo } from '../../checkers/graph/groups.ts';
 import { quiescenceOf } from '../../checkers/objects/quiescence.ts';
-import { idsOf, nodeOf, rowsByKey } from '../../checkers/objects/rows.ts';
+import { nodeOf, rowsByKey } from '../../checkers/objects/rows.ts';
 import { followsSuccess } from '../../client/discarded.ts';
 import { listOf, message, withCoded } from '../../contract/messages/index.ts';
 import { isRejectionInBody } from '../../contract/operationError.ts';
@@ -12,14 +12,14 @@ import { noEvent, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { causeOf, errorOf, quoted } from './errors.ts';
 import type { RunScene, Scene } from './scene.ts';
-import { returnsData } from './successes.ts';
+import { returnsData, rowsOf } from './successes.ts';
 
 /** Reads fail occasionally, so a replica counts as unreadable for one key among others only after this many attempts. */
 const attemptsMin = 3;
 
 /** A node that answers reads with a success status owes one usable answer. A standby may reject them all. O(operations). */
 export function usableReads({ history, plan }: RunScene): readonly Sighting[] {
-  const reads = readsIn(history, plan.observers);
+  const reads = rowsOf(history, plan.observers);
   // That is the gap of the witness `success`.
   if (!reads.some((row) => isOk(history, row))) return [];
   return [...byNode(history, reads)].map(([node, rows]) => {
@@ -43,7 +43,7 @@ export function replicaGap({ history, spec }: Scene): Gap | undefined {
   const failed = unreadRows(history, spec);
   if (failed.length === 0) return undefined;
   const nodes = [...byNode(history, failed).keys()].sort();
-  const reads = byNode(history, readsIn(history, spec.observers));
+  const reads = byNode(history, rowsOf(history, spec.observers));
   // A node that never served a read may not be meant to.
   const hasStopped = nodes.some((node) => reads.get(node)!.some((row) => isOk(history, row)));
   const cause = causeOf(history, failed);
@@ -74,15 +74,6 @@ function unreadRows(history: History, spec: SequentialSpec): readonly number[] {
 
 function isOk({ operations }: History, row: number): boolean {
   return operations.outcome[row] === okOutcome;
-}
-
-function readsIn(history: History, observers: readonly string[]): readonly number[] {
-  const ids = idsOf(history, observers);
-  const rows: number[] = [];
-  history.operations.f.forEach((id, row) => {
-    if (ids.has(id)) rows.push(row);
-  });
-  return rows;
 }
 
 /** Leaves out the operations that name no node. */

@@ -2,6 +2,7 @@
  * Finds the nodes that never responded to a client. The run then tested a smaller cluster than it claims to: two
  * unconnected counters pass if only one of them answers.
  */
+import { appendTo } from '../../checkers/graph/groups.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import type { LastResponses } from '../../contract/evidence.ts';
 import { listOf, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
@@ -147,10 +148,7 @@ function silentNodes(
     if (isAnswer) responsive.add(last);
     const isQuick = (timeNs[to] ?? 0) - (timeNs[from] ?? 0) < redirectMaxMs * nsPerMs;
     if (responses === undefined && last !== first && isQuick) responsive.add(first);
-    if (first === noName || responsive.has(first)) continue;
-    const rows = unanswered.get(first);
-    if (rows === undefined) unanswered.set(first, [row]);
-    else rows.push(row);
+    if (first !== noName && !responsive.has(first)) appendTo(unanswered, first, row);
   }
   const faulty = faultyPeriods(events);
   const unrecovered = events.findLast((event) => event.kind === 'no-answer')?.nodes ?? [];

@@ -1,6 +1,7 @@
 /** The evidence that the operations on which a guarantee depends succeeded at least once. */
 import type { Checker } from '../../checkers/checker.ts';
 import { conclude } from '../../checkers/conclude.ts';
+import { idsOf } from '../../checkers/objects/rows.ts';
 import { outcomesByF, type Outcomes } from '../../checkers/stats.ts';
 import { listOf, message, phraseOf, withCoded } from '../../contract/messages/index.ts';
 import type { Gap } from '../../contract/results.ts';
@@ -64,7 +65,7 @@ export function roleGap(
   // A nil read may be treated as carrying no information, but it did succeed.
   const isOk = (row: number): boolean =>
     operations.outcome[row] === okOutcome || events.type[operations.completion[row] ?? noEvent] === okType;
-  const [readRows, writeRows] = [rowsOf(history, reads), rowsOf(history, writes)];
+  const [readRows, writeRows] = [rowsOf(history, namesOf(reads)), rowsOf(history, namesOf(writes))];
   // A write with an unknown outcome is tested by a read that returns data.
   const isWritten =
     writeRows.some(isOk) ||
@@ -81,19 +82,22 @@ type Kinds = readonly (readonly [f: string, outcomes: Outcomes])[];
 function gapOf(history: History, kinds: Kinds): Gap | undefined {
   if (kinds.length === 0) return undefined;
   const tried = kinds.map(([f, { fail, info }]) => message('operation-counts', { f, fail, info }));
-  const cause = causeOf(history, rowsOf(history, kinds));
+  const cause = causeOf(history, rowsOf(history, namesOf(kinds)));
   return withCoded({
     code: 'no-success',
     text: message('no-success', { tried: listOf(tried, 'or'), cause: quoted(cause) }),
-    operations: kinds.map(([f]) => f),
+    operations: namesOf(kinds),
     ...cause,
   });
 }
 
-function rowsOf({ operations, events }: History, kinds: Kinds): readonly number[] {
-  const ids = new Set(kinds.map(([f]) => events.fNames.find(f)));
+const namesOf = (kinds: Kinds): readonly string[] => kinds.map(([f]) => f);
+
+/** The operations with these names. */
+export function rowsOf(history: History, names: readonly string[]): readonly number[] {
+  const ids = idsOf(history, names);
   const rows: number[] = [];
-  operations.f.forEach((id, row) => {
+  history.operations.f.forEach((id, row) => {
     if (ids.has(id)) rows.push(row);
   });
   return rows;

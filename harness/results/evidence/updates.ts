@@ -11,6 +11,7 @@ import { areAlike } from '../../run/viewProbe.ts';
 import { nameOfValue } from '../../specs/describe.ts';
 import { specs } from '../../specs/index.ts';
 import { lock } from '../../specs/lock.ts';
+import { shortened } from '../../text/truncate.ts';
 import { accessesIn, hasData, type Access } from './accesses.ts';
 import { causeOf, quoted } from './errors.ts';
 import { seenUnless } from './ledger.ts';
@@ -20,6 +21,7 @@ import type { RunScene, Scene } from './scene.ts';
 const missedMin = 3;
 /** A few updates may fail, lose a conflict or cancel each other. */
 const furtherMissedMin = 20;
+const viewLengthMax = 100;
 
 /** Ends at the first reads that show enough; at worst O(operations). */
 export function updateSightings(scene: Scene): readonly Sighting[] {
@@ -149,13 +151,7 @@ function viewSightings({ history, plan, spec, run }: RunScene): readonly Sightin
   const hasChanged = run.observed === undefined ? hasData(first.value) : run.observed.viewChanged;
   if (hasChanged === true || !areAlike(views)) return seenUnless(undefined);
   const operations = [...new Set(views.map(({ f }) => f))];
-  const text = message('unchanged-views', { names: listOf(operations, 'and'), value: shown(first.value) });
+  const value = shortened(JSON.stringify(first.value), viewLengthMax);
+  const text = message('unchanged-views', { names: listOf(operations, 'and'), value });
   return seenUnless(withCoded({ code: 'no-success', owner: 'setup', text, operations }));
-}
-
-const shownMax = 100;
-
-function shown(value: Json): string {
-  const json = JSON.stringify(value);
-  return json.length > shownMax ? `${json.slice(0, shownMax)}…` : json;
 }
