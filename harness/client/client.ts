@@ -19,9 +19,10 @@ import type { Sessions } from '../contract/claim.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Json } from '../base/json.ts';
 import type { WireRequest } from '../contract/wire.ts';
+import type { Invocation } from '../generator/generator.ts';
 import { Contexts } from './contexts.ts';
 import { attemptOutcome, failureType, type AttemptOutcome } from './outcome.ts';
-import { toWire, withField, withoutField } from './profile.ts';
+import { keyOf, toWire, withField, withoutField } from './profile.ts';
 import { quotationOf, type RefusalReader } from './refusals.ts';
 import { NodeChoice } from './nodeChoice.ts';
 import type { AssumedRefusal, Refusal } from '../contract/event.ts';
@@ -29,22 +30,26 @@ import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 
-export interface ClientOptions {
+/** What all clients of a run have in common. */
+export interface CommonOptions {
   readonly nodes: readonly NodeId[];
-  /** The node that this client tries first, and falls back to when the remembered node fails. */
-  readonly home: NodeId;
   readonly profile: ApiProfile;
   readonly deduplicates: boolean;
   readonly attemptTimeoutMs: number;
   readonly operationTimeoutMs: number;
+  /** Without it, a refusal is an ordinary failure. */
+  readonly refusals?: RefusalReader | undefined;
+}
+
+export interface ClientOptions extends CommonOptions {
+  /** The node that this client tries first, and falls back to when the remembered node fails. */
+  readonly home: NodeId;
   readonly prng: Prng;
   readonly port: ClientPort;
   /** The (node, action kind) pairs that have succeeded so far (default: none). Shared by all clients of a run. */
   readonly routes?: Set<string>;
   /** How processes choose nodes (default: roaming). */
   readonly sessions?: Sessions;
-  /** Without it, a refusal is an ordinary failure. Shared by all clients of a run. */
-  readonly refusals?: RefusalReader | undefined;
 }
 
 /** The client's side effects. */
@@ -82,12 +87,8 @@ export interface ClientOperation {
   readonly isPinned?: boolean;
   /** Replaces both of the client's timeouts. */
   readonly timeoutMs?: number | undefined;
-  /** A field that the request leaves out. */
-  readonly omits?: string | undefined;
-  /** Replaces the request's consistency level. */
-  readonly level?: string | undefined;
-  /** See `WireRequest`. */
-  readonly isOfLog?: true | undefined;
+  /** How the request differs from the usual one for its action. */
+  readonly variant?: Pick<Invocation, 'omits' | 'level' | 'isOfLog'>;
 }
 
 export type ClientResult =
@@ -133,7 +134,6 @@ export class Client {
   timerNs: number | null = null;
   readonly choice: NodeChoice;
   private readonly options: ClientOptions;
-  private nodes: readonly NodeId[];
   private readonly contexts: Contexts;
   private readonly routes: Set<string>;
   private current: PendingOperation | null = null;
@@ -144,27 +144,10 @@ export class Client {
   constructor(options: ClientOptions) {
     this.options = options;
     const { nodes, home, prng, sessions, profile } = options;
-    this.nodes = nodes;
     const writer = profile.writesAtFirst === true ? nodes[0] : undefined;
     this.choice = new NodeChoice(nodes, home, prng.fork('routes'), sessions, writer);
     this.contexts = new Contexts(profile);
     this.routes = options.routes ?? new Set();
-  }
-
-  /** Applies a membership change. Returns true if the process was bound to a node that has left. */
-  setNodes(nodes: readonly NodeId[], home: NodeId): boolean {
-    this.nodes = nodes;
-    return this.choice.setNodes(nodes, home);
-  }
-
-  /** Keeps further attempts to these nodes, or with null, lets them go anywhere. */
-  keepTo(side: readonly NodeId[] | null): void {
-    this.choice.side = side;
-  }
-
-  /** Called when a new process takes over the thread. */
-  endSession(): void {
-    this.choice.endSession();
   }
 
   /** The node to try first for the next operation. Consumes randomness, so call it once per operation. */
@@ -178,13 +161,14 @@ export class Client {
     const repeatable = deduplicates && !operation.isObserver;
     const requestId = repeatable ? `${operation.process}/${++this.sequence}` : undefined;
     const duplicate = repeatable && prng.chance(duplicateRatio) ? prng.pick(resends) : 'no';
-    const contexts = this.contexts.of(operation.process, keyOf(operation.action));
+    const contexts = this.contexts.of(operation.process, keyOf(operation.action) ?? '');
     const plain = toWire(profile, operation.action, requestId, contexts);
-    const wired = operation.level === undefined ? plain : withField(plain, 'level', operation.level);
-    const request = operation.isOfLog === true ? { ...wired, isOfLog: operation.isOfLog } : wired;
+    const { omits, level, isOfLog } = operation.variant ?? {};
+    const wired = level === undefined ? plain : withField(plain, 'level', level);
+    const request = isOfLog === true ? { ...wired, isOfLog } : wired;
     this.current = {
       operation,
-      request: operation.omits === undefined ? request : withoutField(request, operation.omits),
+      request: omits === undefined ? request : withoutField(request, omits),
       deadlineNs: nowNs + (operation.timeoutMs ?? operationTimeoutMs) * 1e6,
       resend: duplicate === 'together' ? 'no' : duplicate,
       open: [],
@@ -218,7 +202,7 @@ export class Client {
     switch (classified.kind) {
       case 'ok':
         if (outcome.kind === 'answer' && outcome.body !== undefined)
-          this.contexts.learn(keyOf(action), outcome.body);
+          this.contexts.learn(keyOf(action) ?? '', outcome.body);
         return withRefusal(this.onOk(current, classified.result, node), refused);
       case 'noEffect':
         return withRefusal(this.onNoEffect(current, classified, node, nowNs), refused);
@@ -301,9 +285,7 @@ export class Client {
       this.choice.increaseBackoff();
       return this.retryOrEnd(current, error, node, nowNs);
     }
-    const hint = this.nodes.find(
-      (other) => other === leader && other !== node && this.choice.isOnSide(other),
-    );
+    const hint = leader !== undefined && leader !== node && this.choice.mayGoTo(leader) ? leader : undefined;
     if (this.choice.isSticky(isObserver)) {
       this.choice.failed(isObserver, node);
       if (hint !== undefined) this.choice.redirected(isObserver, hint);
@@ -401,10 +383,6 @@ function withRefusal(result: ClientResult | null, refused: Refused | undefined):
 /** An entry of `routes`. */
 export function routeName(node: NodeId, kind: ActionKind): string {
   return `${node} ${kind}`;
-}
-
-function keyOf(action: Action): string {
-  return 'key' in action ? action.key : '';
 }
 
 /**

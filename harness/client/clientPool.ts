@@ -158,7 +158,7 @@ export class ClientPool {
     this.routing?.coverage.setNodes(nodes);
     this.divide(null);
     for (const [number, thread] of this.threads.entries()) {
-      if (!thread.client.setNodes(nodes, homeOf(number, nodes))) continue;
+      if (!thread.client.choice.setNodes(nodes, homeOf(number, nodes))) continue;
       if (thread.dispatch === null) this.interpreter.renewProcess(number);
       else thread.endsSession = true;
     }
@@ -259,7 +259,7 @@ export class ClientPool {
     if (converges === undefined || sessions === 'roaming') return;
     // The final reads visit every node, so sessions that are bound to one node must end.
     interpreter.renewProcesses();
-    for (const { client } of this.threads) client.endSession();
+    for (const { client } of this.threads) client.choice.endSession();
   }
 
   recordNemesis(event: NemesisEvent, nowNs: number): void {
@@ -295,9 +295,7 @@ export class ClientPool {
   }
 
   private createClient(thread: number): Client {
-    const { nodes, profile, deduplicates, sessions, attemptTimeoutMs, operationTimeoutMs, prng } =
-      this.options;
-    const home = homeOf(thread, nodes);
+    const { nodes, prng, onWrite, onResponse } = this.options;
     const send = (node: NodeId, request: WireRequest, timeoutMs: number): number => {
       const process = this.diverted > 0 ? undefined : this.threads[thread]?.dispatch?.process;
       const id = this.options.send(node, request, timeoutMs, process);
@@ -309,23 +307,17 @@ export class ClientPool {
       this.probes[probe] = (this.probes[probe] ?? 0) + 1;
     };
     return new Client({
-      nodes,
-      home,
-      profile,
-      deduplicates,
-      sessions,
-      attemptTimeoutMs,
-      operationTimeoutMs,
+      ...this.options,
+      home: homeOf(thread, nodes),
       prng: prng.fork(`client-${thread}`),
-      port: { send, count, onWrite: this.options.onWrite, onResponse: this.options.onResponse },
+      port: { send, count, onWrite, onResponse },
       routes: this.routes,
-      refusals: this.options.refusals,
     });
   }
 
   private chooseSide({ thread, invocation }: Dispatch): void {
     const side = this.sides?.choose(thread, this.observers.includes(invocation.f)) ?? null;
-    this.threadOf(thread).client.keepTo(side);
+    this.threadOf(thread).client.choice.side = side;
   }
 
   /** The node to try first. Only the workload's own generator leaves the choice to the routing. */
@@ -367,22 +359,10 @@ export class ClientPool {
     const { hasChanged } = thread;
     const isReadOnly = this.observers.includes(invocation.f) || isObserver(action.kind);
     const isPinned = invocation.node !== undefined;
-    const { omits, level, isOfLog } = invocation;
     const waits = !isReadOnly && this.waiting?.admits(number, node) === true;
     const timeoutMs = waits ? this.waiting!.timeoutMs : invocation.timeoutMs;
     thread.client.invoke(
-      {
-        process,
-        action,
-        isObserver: isReadOnly,
-        hasChanged,
-        node,
-        isPinned,
-        timeoutMs,
-        omits,
-        level,
-        isOfLog,
-      },
+      { process, action, isObserver: isReadOnly, hasChanged, node, isPinned, timeoutMs, variant: invocation },
       nowNs,
     );
     this.options.setTimer(number, thread.client.timerNs);
@@ -415,26 +395,17 @@ export class ClientPool {
   private complete(thread: Thread, dispatch: Dispatch, result: ClientResult, nowNs: number): void {
     const { invocation } = dispatch;
     const { workload, amend } = this.options;
-    const { node } = result;
     const mustEndSession = thread.endsSession;
     thread.endsSession = false;
-    const actual: Completion =
-      result.type === 'ok'
-        ? {
-            type: result.type,
-            value: workload.completed(invocation, result.result, thread.results),
-            node,
-            endsSession: mustEndSession,
-            ...result.refused,
-          }
-        : {
-            type: result.type,
-            value: invocation.value,
-            error: result.error,
-            node,
-            endsSession: mustEndSession || result.endsSession === true,
-            ...result.refused,
-          };
+    const isOk = result.type === 'ok';
+    const actual: Completion = {
+      type: result.type,
+      value: isOk ? workload.completed(invocation, result.result, thread.results) : invocation.value,
+      ...(!isOk && { error: result.error }),
+      node: result.node,
+      endsSession: mustEndSession || (!isOk && result.endsSession === true),
+      ...result.refused,
+    };
     const { isRecorded } = this;
     const completion = isRecorded && amend ? amend(dispatch.op, actual, nowNs) : actual;
     const { type } = completion;
@@ -446,7 +417,8 @@ export class ClientPool {
     if (isRecorded && foundAnotherValue(op)) this.mismatches++;
     this.spared?.observe(op);
     this.record(op);
-    if (invocation.endsSession === true || mustEndSession || type === 'info') thread.client.endSession();
+    if (invocation.endsSession === true || mustEndSession || type === 'info')
+      thread.client.choice.endSession();
   }
 
   private threadOf(number: number): Thread {

@@ -1,26 +1,19 @@
 /** What a run gives its client threads (clientPool.ts). */
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
-import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { ConvergenceTiming, Sessions } from '../contract/claim.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { Workload } from '../generator/workload.ts';
-import type { ClientPort } from './client.ts';
-import type { RefusalReader } from './refusals.ts';
+import type { ClientPort, CommonOptions } from './client.ts';
 
-export interface ClientPoolOptions {
+export interface ClientPoolOptions extends CommonOptions, Pick<ClientPort, 'onWrite' | 'onResponse'> {
   readonly config: RunConfig;
-  readonly nodes: readonly NodeId[];
   readonly workload: Workload;
-  readonly profile: ApiProfile;
   /** Default: the newest. */
   readonly revision?: number | undefined;
-  readonly deduplicates: boolean;
-  /** Without it, a refusal is an ordinary failure. */
-  readonly refusals?: RefusalReader | undefined;
   readonly sessions: Sessions;
   /** Whether the workload's operations are shared out so that every node gets each kind (coverage.ts). */
   readonly asksEveryNode?: boolean;
@@ -30,14 +23,10 @@ export interface ClientPoolOptions {
   readonly sparesKeys?: boolean;
   /** Whether keys are also spared for writes that a failover may undo. */
   readonly mayRollBack?: boolean;
-  readonly attemptTimeoutMs: number;
-  readonly operationTimeoutMs: number;
   readonly prng: Prng;
   readonly record: (op: Op) => void;
   /** Changes a completion before it is recorded. */
   readonly amend?: (invocation: Op, completion: Completion, nowNs: number) => Completion;
-  readonly onWrite?: ClientPort['onWrite'];
-  readonly onResponse?: ClientPort['onResponse'];
   /** Sends a request. Returns the id with which its outcome will be delivered. */
   readonly send: (node: NodeId, request: WireRequest, timeoutMs: number, process?: number) => number;
   /** Schedules `onTimer` for a thread. */

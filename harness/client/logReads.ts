@@ -22,13 +22,11 @@ const redirection: WireOutcome = {
   body: { error: "(from Ordeal, not from the node) this test reads only the leader's log", leader },
 };
 
-interface Read {
+interface Read extends WireRequest {
   readonly node: NodeId;
   readonly key: string;
   /** A write of the key had succeeded when the read was sent. */
   readonly isAcknowledged: boolean;
-  readonly isOfOwnCopy: boolean | undefined;
-  readonly isOfLog: boolean | undefined;
 }
 
 /** Follows the requests of one run. */
@@ -49,12 +47,12 @@ export class LogReads {
 
   /** Call it as a request is sent. The result turns the request's outcome into the one to record. */
   onRequest(node: NodeId, request: WireRequest): (outcome: WireOutcome) => WireOutcome {
-    const { path, body, isOfOwnCopy, isOfLog } = request;
+    const { path, body } = request;
     if (path === '/escribir') return (outcome) => this.afterWrite(node, Object.keys(fieldsOf(body)), outcome);
     if (!path.startsWith(readPrefix)) return (outcome) => outcome;
     const key = decodeURIComponent(path.slice(readPrefix.length));
     const isAcknowledged = this.acknowledgedKeys.has(key);
-    return (outcome) => this.afterRead({ node, key, isAcknowledged, isOfOwnCopy, isOfLog }, outcome);
+    return (outcome) => this.afterRead({ ...request, node, key, isAcknowledged }, outcome);
   }
 
   private afterWrite(node: NodeId, keys: readonly string[], outcome: WireOutcome): WireOutcome {

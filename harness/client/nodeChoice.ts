@@ -86,8 +86,9 @@ export class NodeChoice {
     return isObserver ? this.onSide(this.readNode) : (this.writer ?? this.onSide(this.writeNode));
   }
 
-  isOnSide(node: NodeId): boolean {
-    return this.side?.includes(node) ?? true;
+  /** Whether it is a member, and on the current operation's side. */
+  mayGoTo(node: NodeId): boolean {
+    return this.nodes.includes(node) && (this.side?.includes(node) ?? true);
   }
 
   private onSide(node: NodeId): NodeId {

@@ -19,6 +19,7 @@ import { encodeError, rejectionInBody } from '../contract/operationError.ts';
 import { applies } from '../contract/revisions.ts';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
+import { shortened } from '../text/truncate.ts';
 import {
   isAbsentFromTable,
   isEmptyAboveResult,
@@ -26,6 +27,7 @@ import {
   lookupKinds,
   meaningOf,
   wholeBodyOf,
+  type Answer,
 } from './responses.ts';
 import { deniesLeading, doneStatus } from './foreignResponses.ts';
 import { meaningOfText, plainTextOf } from './plainResponses.ts';
@@ -33,8 +35,6 @@ import { keyOf, malformed, resultOf } from './profile.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
-
-type ResponseOutcome = Extract<WireOutcome, { readonly kind: 'answer' }>;
 
 export type AttemptOutcome =
   /** The attempt took effect, with this result. */
@@ -92,7 +92,7 @@ export function failureType(
 function responseOutcome(
   profile: ApiProfile,
   action: Action,
-  response: ResponseOutcome,
+  response: Answer,
   hasRoute: boolean,
 ): AttemptOutcome {
   const { status, body } = response;
@@ -125,7 +125,7 @@ function responseOutcome(
 }
 
 /** `202 {"queued":true}`. Undefined unless the status is a 2xx, and the body is worth quoting. */
-function unknownSuccessText({ revision }: ApiProfile, response: ResponseOutcome): string | undefined {
+function unknownSuccessText({ revision }: ApiProfile, response: Answer): string | undefined {
   const { status, body } = response;
   if (status < 200 || status >= 300 || !applies('quoted-bodies', revision)) return undefined;
   const quoted = textOf(fieldsOf(body)['error'] ?? wholeBodyOf(response));
@@ -136,7 +136,7 @@ function unknownSuccessText({ revision }: ApiProfile, response: ResponseOutcome)
 function successOutcome(
   profile: ApiProfile,
   action: Action,
-  response: ResponseOutcome,
+  response: Answer,
   mayBeMissing: boolean,
 ): AttemptOutcome {
   if (isMissingKeyBody(profile, action, response)) return { kind: 'ok', result: null };
@@ -189,7 +189,7 @@ function failureInBody(
   return meaning === 'info' ? indeterminate(error) : noEffect(error, meaning === 'mismatch');
 }
 
-function textOutcome(profile: ApiProfile, { kind }: Action, response: ResponseOutcome): AttemptOutcome {
+function textOutcome(profile: ApiProfile, { kind }: Action, response: Answer): AttemptOutcome {
   const text = plainTextOf(profile, kind, response);
   if (text === undefined) {
     const body = applies('quoted-bodies', profile.revision) ? textOf(wholeBodyOf(response)) : '';
@@ -285,6 +285,5 @@ function errorText(status: number, fields: JsonObject): string {
 
 /** Formats a node's output for the history. It is untrusted and only informational, so it is truncated. */
 export function textOf(value: Json): string {
-  const text = typeof value === 'string' ? value : JSON.stringify(value);
-  return text.length > 200 ? `${text.slice(0, 200)}…` : text;
+  return shortened(typeof value === 'string' ? value : JSON.stringify(value));
 }

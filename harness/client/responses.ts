@@ -79,7 +79,7 @@ export function isAbsentFromTable({ operations }: ApiProfile, action: Action, bo
   return false;
 }
 
-type Answer = Extract<WireOutcome, { readonly kind: 'answer' }>;
+export type Answer = Extract<WireOutcome, { readonly kind: 'answer' }>;
 
 /** The body as JSON, or else as text. */
 export function wholeBodyOf({ body, raw }: Answer): Json {
@@ -90,7 +90,7 @@ export function wholeBodyOf({ body, raw }: Answer): Json {
 export function isMissingKeyBody({ operations }: ApiProfile, action: Action, response: Answer): boolean {
   const template = operations[action.kind]?.answers?.nothing?.[''];
   if (template === undefined) return false;
-  const expected = JSON.stringify(template).replaceAll('{key}', 'key' in action ? action.key : '');
+  const expected = JSON.stringify(template).replaceAll('{key}', keyOf(action) ?? '');
   return expected === JSON.stringify(wholeBodyOf(response));
 }
 

@@ -29,7 +29,7 @@ export class Routing {
       if (next !== undefined) this.moves.set(thread, next);
     }
     const visited =
-      freedom === 'any' ? coverage.nodeToVisit(errand, (node) => choice.isOnSide(node)) : undefined;
+      freedom === 'any' ? coverage.nodeToVisit(errand, (node) => choice.mayGoTo(node)) : undefined;
     if (visited !== undefined) choice.startVisit();
     const node = visited ?? usual;
     coverage.onInvoked({ ...errand, node }, visited !== undefined);
