@@ -9,25 +9,13 @@ import { closest } from '../../base/closest.ts';
 import { defaultOptions, generalOptions } from '../../contract/options.ts';
 import type { Json } from '../../base/json.ts';
 import { apiProfileOf, namedProfiles } from '../../client/profiles/index.ts';
+import { lookupKinds } from '../../client/responses.ts';
 import type { ApiOverrides, Manifest, OperationOverride } from '../../contract/submission.ts';
 import { actionFields, type ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 
 /** Operations that need a `result`. Without one, every response would mean "not found". */
-const needsResult: ReadonlySet<string> = new Set([
-  'read',
-  'txn',
-  'elements',
-  'count',
-  'dequeue',
-  'balances',
-  'stock',
-  'echo',
-  'generate',
-  'send',
-  'poll',
-  'committed',
-]);
+const needsResult: ReadonlySet<ActionKind> = new Set([...lookupKinds, 'txn', 'echo', 'generate', 'send']);
 /** Placeholders that a request may omit. A balances request may simply return every account. */
 const optionalFields: ReadonlySet<string> = new Set(['restock region', 'sell region', 'balances accounts']);
 
@@ -152,26 +140,18 @@ function optionsOf(model: System, { options = {} }: ApiFields): OptionValues {
 }
 
 /** Without `proto`, the service is defined by kv.proto, so operations can be removed, but only their refusals changed. */
-function grpcProblems({
-  profile,
-  operations = {},
-  contexts,
-  leader,
-  values,
-}: ApiOverrides): readonly Phrase[] {
-  const changed = Object.entries(operations).filter(([, change]) => !onlyDeclaresRefusals(change));
-  const parts = { profile, contexts, leader, values, ...prefixed('operations', Object.fromEntries(changed)) };
-  return Object.entries(parts)
-    .filter(([, part]) => part !== undefined && part !== null)
-    .map(([name]) => message('only-http', { name }));
+function grpcProblems(overrides: ApiOverrides): readonly Phrase[] {
+  const parts = (['profile', 'contexts', 'leader', 'values'] as const).filter(
+    (part) => (overrides[part] ?? null) !== null,
+  );
+  const operations = Object.entries(overrides.operations ?? {})
+    .filter(([, change]) => !onlyDeclaresRefusals(change))
+    .map(([kind]) => `operations.${kind}`);
+  return [...parts, ...operations].map((name) => message('only-http', { name }));
 }
 
 function onlyDeclaresRefusals(change: OperationOverride | null): boolean {
   return Object.keys(change ?? {}).every((part) => part === 'refusals');
-}
-
-function prefixed(prefix: string, fields: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${prefix}.${name}`, value]));
 }
 
 function isKind(kind: string): kind is ActionKind {

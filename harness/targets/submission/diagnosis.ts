@@ -28,8 +28,7 @@ import {
 } from '../../run/preflight/unreadValues.ts';
 import type { RunPaths } from '../../store/runFolder.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
-import type { RunningCluster } from '../systemUnderTest.ts';
-import type { Preflight, RunPlan } from '../systemUnderTest.ts';
+import type { Preflight, RunningCluster, RunPlan } from '../systemUnderTest.ts';
 import { printedBy, sourcesIn } from './sources.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
 

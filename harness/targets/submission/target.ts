@@ -21,7 +21,7 @@ import { optionName } from '../modelOptions.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { adapterProfile, loadAdapter, replyPatternsOf } from './adapter.ts';
 import { isPartitionable, modelOf, offeredBy, accessOf, profileOf, submissionWarnings } from './asModel.ts';
-import { awaitCluster, connectTo, grpcServiceOf } from './clients.ts';
+import { awaitCluster, connectTo, grpcServiceOf, type ClientSettings } from './clients.ts';
 import { submissionDeployment } from './deployment.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf, rejectDerivedPorts } from './network.ts';
@@ -150,12 +150,7 @@ function assumedOptions(manifest: Manifest, { set = [] }: RunSettings): readonly
   });
 }
 
-interface Program {
-  readonly submission: Submission;
-  readonly adapter: Adapter<unknown> | undefined;
-  readonly model: System;
-  readonly profile: ApiProfile;
-}
+type Program = Pick<ClientSettings, 'submission' | 'adapter' | 'profile'> & { readonly model: System };
 
 async function start(
   { submission, adapter, model, profile }: Program,
