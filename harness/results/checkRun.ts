@@ -8,10 +8,9 @@ import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { kindReports } from '../checkers/operationKinds.ts';
 import { outcomesOf } from '../checkers/stats.ts';
 import { discardWarnings } from '../client/discarded.ts';
-import type { Disturbance } from '../contract/disturbance.ts';
-import type { Op } from '../contract/event.ts';
 import { distinct, message, phrase, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { foundAnotherValue } from '../contract/operationError.ts';
+import type { Recorded } from '../contract/recorded.ts';
 import type { FaultReport, Ledger, Results } from '../contract/results.ts';
 import { describeTarget } from '../contract/target.ts';
 import type { Validity, Verdict } from '../contract/verdict.ts';
@@ -37,9 +36,10 @@ import { failoverReport, takeoverAdvice } from './evidence/failover.ts';
 import { situationReports } from './situations.ts';
 import { tookEffect } from './evidence/faults.ts';
 import { withProbeValues } from './probeValues.ts';
-import { requiringEvidence, type PlanWithEvidence, type RunFacts } from './evidence/index.ts';
+import { requiringEvidence, type PlanWithEvidence } from './evidence/index.ts';
 import { linkWarnings } from './evidence/links.ts';
 import { rejectionWarnings } from './evidence/rejections.ts';
+import type { RunFacts } from './evidence/scene.ts';
 import { servedIn } from './evidence/service.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
@@ -50,8 +50,9 @@ import { quietErrorWarnings } from './quietErrors.ts';
 import { reproLine, type ModelDefaults } from './repro.ts';
 import { roamingWarnings } from '../run/sessions.ts';
 
-export interface CheckRunInput extends RunFacts {
-  readonly history: readonly Op[];
+/** `disturbances` is set only if the run cannot pass because of them. */
+export interface CheckRunInput
+  extends RunFacts, Pick<Recorded, 'history' | 'probes' | 'warnings' | 'disturbances'> {
   readonly workload: CheckedWorkload;
   /** Shared by all checkers. */
   readonly budget: Budget;
@@ -65,11 +66,6 @@ export interface CheckRunInput extends RunFacts {
   readonly question?: Question | undefined;
   /** The report for each fault, by name. */
   readonly faults: Readonly<Record<string, FaultReport>>;
-  readonly probes?: Readonly<Record<string, number>>;
-  /** Warnings collected during the run. */
-  readonly warnings?: readonly Phrase[];
-  /** Set if the run cannot pass because of them. */
-  readonly disturbances?: readonly Disturbance[] | undefined;
   /** Lets the reproduce command omit default values. */
   readonly model?: ModelDefaults | undefined;
 }
@@ -89,10 +85,6 @@ export interface Judgement {
 
 const briefDepth = { strongest: 'never', measured: 'never', minimisedMax: 1 } as const;
 const fullDepth = { strongest: 'extra', measured: 'always' } as const;
-
-export function checkRun(input: CheckRunInput): Results {
-  return judgeHistory(input).results;
-}
 
 function claimQuestion({ history, workload, description, config }: CheckRunInput): Question {
   const plan = claimPlan(workload, description.claim, config.guarantee);

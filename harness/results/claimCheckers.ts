@@ -18,12 +18,12 @@ export interface ClaimCheckers {
   readonly instead: Readonly<Partial<Record<Guarantee, readonly string[]>>>;
 }
 
-type CheckedWorkload = Pick<Workload, 'checker' | 'always' | 'entails' | 'standIns' | 'isTestOf'>;
+export type WorkloadCheckers = Pick<Workload, 'checker' | 'always' | 'entails' | 'standIns' | 'isTestOf'>;
 type Claimed = Pick<Claim, 'guarantees' | 'converges' | 'showsOwn' | 'siblings' | 'isStated'>;
 
 /** The checkers for a claim, or only for the requested level if there is one. */
 export function claimCheckers(
-  workload: CheckedWorkload,
+  workload: WorkloadCheckers,
   claim: Claimed,
   requested: Guarantee | null,
 ): ClaimCheckers {
@@ -70,14 +70,14 @@ export function claimCheckers(
 }
 
 /** Whether there is a claim and this workload can check no part of it. */
-export function cannotCheckClaim(workload: CheckedWorkload, claim: Claimed): boolean {
+export function cannotCheckClaim(workload: WorkloadCheckers, claim: Claimed): boolean {
   const { levels, entailed } = claimCheckers(workload, claim, null);
   const hasNoChecker = levels.length > 0 && levels.every((level) => workload.checker(level) === null);
   return hasNoChecker && entailed.length + workload.always.length === 0;
 }
 
 function entailedBy(
-  { entails = {} }: CheckedWorkload,
+  { entails = {} }: WorkloadCheckers,
   levels: readonly Guarantee[],
   { showsOwn, siblings }: Claimed,
 ): readonly Checker[] {

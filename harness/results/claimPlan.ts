@@ -1,8 +1,7 @@
 /** Builds the check plan for a run's history, from its claim or from a level that overrides the claim. */
 import { workloads } from '../../workloads/index.ts';
 import type { Claim } from '../contract/claim.ts';
-import type { Guarantee } from '../contract/guarantee.ts';
-import { guarantees } from '../contract/guarantee.ts';
+import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import { expectations } from '../checkers/expectations.ts';
 import { forSingleCopy } from '../checkers/objects/index.ts';
 import { message, phrase, type Phrase } from '../contract/messages/index.ts';
@@ -11,22 +10,11 @@ import { lossCheckerOf } from '../run/lossChecker.ts';
 import { edgeCases } from '../verdict/edgeCases.ts';
 import { implies, measuresOf } from '../verdict/levels.ts';
 import type { CheckPlan } from '../verdict/checkPlan.ts';
-import { claimCheckers } from './claimCheckers.ts';
+import { claimCheckers, type WorkloadCheckers } from './claimCheckers.ts';
 import { stats } from './evidence/successes.ts';
 
-export type CheckedWorkload = Pick<
-  Workload,
-  | 'name'
-  | 'checker'
-  | 'always'
-  | 'entails'
-  | 'standIns'
-  | 'isTestOf'
-  | 'spec'
-  | 'custom'
-  | 'isTestFunction'
-  | 'edgeCases'
->;
+export type CheckedWorkload = WorkloadCheckers &
+  Pick<Workload, 'name' | 'spec' | 'custom' | 'isTestFunction' | 'edgeCases'>;
 
 /** `requested` is the level to check instead of the claim. */
 export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Guarantee | null): CheckPlan {

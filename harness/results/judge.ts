@@ -93,23 +93,13 @@ function withObservations(ofHistory: Results, plan: JudgedPlan, recorded: Record
 }
 
 function checkHistory(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
-  const { config, model, workload, inCampaign, description, question } = plan;
   const { history, abandoned, interrupted, probes, linkCounts, warnings = [] } = recorded;
+  const { config, workload } = plan;
   const faults = workload.isTestFunction ? [...injectedFaults(faultEventsIn(history))] : config.faults;
   return judgeHistory({
+    ...recorded,
+    ...plan,
     ...effort,
-    history,
-    config,
-    model,
-    workload,
-    inCampaign,
-    abandoned,
-    interrupted,
-    description,
-    question,
-    linkCounts,
-    observed: recorded.observed,
-    disturbances: recorded.disturbances,
     defaultFaults: recorded.defaultFaults ?? plan.defaultFaults,
     faults: faultReports(history, { faults }),
     probes: { ...probes, ...linkCounts },

@@ -7,7 +7,7 @@ import { unknownVerdict } from '../contract/verdict.ts';
 import { lossCheckerOf } from '../run/lossChecker.ts';
 import type { CheckPlan } from '../verdict/checkPlan.ts';
 import type { CheckedWorkload } from './claimPlan.ts';
-import type { RunFacts } from './evidence/index.ts';
+import type { RunFacts } from './evidence/scene.ts';
 
 interface ClaimedRun extends RunFacts {
   readonly workload: CheckedWorkload;

@@ -32,7 +32,6 @@ export type ModelDefaults = Pick<
   | 'survivesPowerLoss'
   | 'defaultsFor'
   | 'situationDefaults'
-  | 'leaderless'
   | 'customFaults'
   | 'faultsDefault'
   | 'concurrencyDefault'

@@ -11,7 +11,6 @@ import { schemaProblems } from '../../harness/contract/schemas/validate.ts';
 import type { Workload } from '../../harness/generator/workload.ts';
 import { History } from '../../harness/history/columns/history.ts';
 import { checkedIn, unionOf } from '../../harness/results/checked.ts';
-import { checkRun } from '../../harness/results/checkRun.ts';
 import { claimPlan } from '../../harness/results/claimPlan.ts';
 import { runChecks } from '../../harness/verdict/runChecks.ts';
 import { bank } from '../../workloads/bank.ts';
@@ -21,6 +20,7 @@ import { kafka } from '../../workloads/kafka.ts';
 import { queue } from '../../workloads/queue.ts';
 import { defaultConfig } from '../harness/run/defaultConfig.ts';
 import { described } from '../harness/run/described.ts';
+import { checkRun } from '../harness/results/checkedRun.ts';
 
 type Step = readonly [f: string, value: Json, result?: Json, type?: Op['type'], refusal?: Op['refusal']];
 

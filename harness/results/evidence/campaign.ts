@@ -2,17 +2,16 @@
  * The evidence that a campaign of simulated runs needs. A single seed may be unlucky: it may have no fault, or no
  * change of leader. Such evidence is therefore required of all seeds together.
  */
-import type { RunConfig } from '../../contract/config.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
 import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
-import type { SystemDescription } from '../../contract/systemDescription.ts';
 import { possibleAmong } from '../../faults/index.ts';
 import { messageFault } from '../../faults/triggered.ts';
 import { injectedFaults, tookEffect } from './faults.ts';
 import { seenUnless, sumOf, unmet } from './ledger.ts';
 import { leftOutFaults } from './links.ts';
+import type { RunFacts } from './scene.ts';
 import { needOf, observers, witnesses } from './witnesses.ts';
 
 /** The faults of one seed, by name. */
@@ -27,12 +26,9 @@ export interface SeedFaults {
   readonly injected: readonly string[];
 }
 
-interface SeedPlan {
-  readonly description: SystemDescription;
-  readonly config: RunConfig;
+interface SeedPlan extends Pick<RunFacts, 'description' | 'config' | 'defaultFaults'> {
   /** The faults of the seed's profile. Absent if the user chose the faults. */
   readonly profileFaults?: readonly string[];
-  readonly defaultFaults?: readonly string[] | undefined;
 }
 
 /** One seed can miss a fault by chance, for example if no leader exists just then. This many seeds cannot. */

@@ -25,8 +25,6 @@ import { stats, statsExcusing } from './successes.ts';
 import { withoutFinalReads } from './unsettled.ts';
 import { needOf, observers, witnesses, witnessesOfRun } from './witnesses.ts';
 
-export type { RunFacts } from './scene.ts';
-
 export interface PlanWithEvidence extends CheckPlan {
   readonly gaps: readonly Gap[];
   /** Has every witness that the run, its faults or its deciding checkers need. */

@@ -2,7 +2,6 @@
 import type { RunConfig } from '../../contract/config.ts';
 import type { Witness } from '../../contract/evidence.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
-import type { Phrase } from '../../contract/messages/index.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import type { Sighting } from '../../contract/results.ts';
 import type { SystemDescription } from '../../contract/systemDescription.ts';
@@ -12,16 +11,15 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 
 /** What is known about a history that Ordeal recorded. */
-export interface RunFacts extends Pick<Recorded, 'observed' | 'defaultFaults'> {
+export interface RunFacts extends Pick<
+  Recorded,
+  'observed' | 'defaultFaults' | 'abandoned' | 'interrupted' | 'linkCounts'
+> {
   readonly config: RunConfig;
   readonly description: SystemDescription;
   readonly workload?: Pick<Workload, 'isTestFunction'>;
   /** The run is one seed of many. Some witnesses are then required of the whole campaign, not of this run. */
   readonly inCampaign?: true | undefined;
-  /** Why the runtime gave the run up. */
-  readonly abandoned?: Phrase | undefined;
-  readonly interrupted?: boolean | undefined;
-  readonly linkCounts?: Recorded['linkCounts'] | undefined;
 }
 
 export interface Scene {

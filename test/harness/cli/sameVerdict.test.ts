@@ -10,7 +10,6 @@ import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import { describeSystem } from '../../../harness/contract/systemDescription.ts';
 import { workloadsOf } from '../../../harness/engine/workloadSupport.ts';
-import { checkRun } from '../../../harness/results/checkRun.ts';
 import { createRunFolder } from '../../../harness/store/runFolder.ts';
 import { systemOf } from '../../../harness/targets/maelstrom/asSystem.ts';
 import { dialects } from '../../../harness/targets/maelstrom/dialects.ts';
@@ -22,6 +21,7 @@ import { workloadNamed, workloads } from '../../../workloads/index.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { runWorkload, wholeHistory, type Applied } from '../../workloads/atomicStore.ts';
 import { check } from './check/inProcess.ts';
+import { checkRun } from '../results/checkedRun.ts';
 
 /** A result that no correct store returns. */
 function wrongResult(action: Action): Applied | null {

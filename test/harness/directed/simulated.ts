@@ -18,13 +18,13 @@ import {
   type DirectedTest,
 } from '../../../harness/directed/index.ts';
 import { neededOptions } from '../../../harness/directed/applicable.ts';
-import { checkRun } from '../../../harness/results/checkRun.ts';
 import { quietPersonality } from '../../../harness/simulator/personality.ts';
 import { simulate } from '../../../harness/simulator/simulation.ts';
 import type { Trace } from '../../../harness/simulator/trace.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 import { described } from '../run/described.ts';
+import { checkRun } from '../results/checkedRun.ts';
 
 /** directedTests.test.ts plays every test on each of its models, without a bug, with these seeds. */
 export function passingSeeds(isDeep: boolean): readonly number[] {

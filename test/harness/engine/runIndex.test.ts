@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { listRuns, writeRunIndex } from '../../../harness/engine/runIndex.ts';
-import { checkRun } from '../../../harness/results/checkRun.ts';
 import { createRunFolder } from '../../../harness/store/runFolder.ts';
 import { register } from '../../../workloads/register.ts';
 import { runCommand } from '../../command.ts';
@@ -12,6 +11,7 @@ import { temporaryFolder } from '../../e2e/folder.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
 import { described } from '../run/described.ts';
+import { checkRun } from '../results/checkedRun.ts';
 
 describe('the index of runs', () => {
   const folder = temporaryFolder();

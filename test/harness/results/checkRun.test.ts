@@ -3,7 +3,7 @@ import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
 import { expectations } from '../../../harness/checkers/expectations.ts';
 import type { Op } from '../../../harness/contract/event.ts';
-import { checkRun, meaningsOf, type CheckRunInput } from '../../../harness/results/checkRun.ts';
+import { meaningsOf, type CheckRunInput } from '../../../harness/results/checkRun.ts';
 import type { FaultReport } from '../../../harness/contract/results.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 import type { FaultKind } from '../../../harness/contract/system.ts';
@@ -14,6 +14,7 @@ import type { Verdict } from '../../../harness/contract/verdict.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
 import { described } from '../run/described.ts';
 import type { RunChanges } from './evidence/runs.ts';
+import { checkRun } from './checkedRun.ts';
 
 const config = { ...defaultConfig, faults: [] };
 const good: Verdict = { valid: true, anomalies: [], stats: {} };

@@ -4,7 +4,6 @@ import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import { faultReports } from '../../../harness/faults/faultReports.ts';
-import { checkRun } from '../../../harness/results/checkRun.ts';
 import { createRunFolder } from '../../../harness/store/runFolder.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 import type { Json } from '../../../harness/base/json.ts';
@@ -15,6 +14,7 @@ import { parseDrawing } from '../checkers/notation.ts';
 import { check } from '../cli/check/inProcess.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
 import { described } from '../run/described.ts';
+import { checkRun } from './checkedRun.ts';
 
 type NemesisEvent = readonly [f: string, value: Json];
 

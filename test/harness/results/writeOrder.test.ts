@@ -7,9 +7,9 @@ import type { Results } from '../../../harness/contract/results.ts';
 import { check } from '../../../harness/check/library.ts';
 import { campaignOf } from '../../../harness/campaign/campaign.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
-import { checkRun } from '../../../harness/results/checkRun.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import { described } from '../run/described.ts';
+import { checkRun } from './checkedRun.ts';
 
 const history = parseDrawing(
   [

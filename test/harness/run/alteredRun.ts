@@ -11,7 +11,6 @@ import { rosterOf } from '../../../harness/contract/roster.ts';
 import type { Command, Report, Run, WireOutcome } from '../../../harness/contract/runtime.ts';
 import type { WireRequest } from '../../../harness/contract/wire.ts';
 import type { Workload } from '../../../harness/generator/workload.ts';
-import { checkRun } from '../../../harness/results/checkRun.ts';
 import { Runner } from '../../../harness/run/runner.ts';
 import type { RunnerOptions } from '../../../harness/run/runnerOptions.ts';
 import { quietPersonality } from '../../../harness/simulator/personality.ts';
@@ -19,6 +18,7 @@ import { simulate } from '../../../harness/simulator/simulation.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { defaultConfig } from './defaultConfig.ts';
 import { described } from './described.ts';
+import { checkRun } from '../results/checkedRun.ts';
 
 export interface Exchange {
   readonly node: NodeId;

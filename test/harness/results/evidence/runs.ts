@@ -6,10 +6,11 @@ import { nodeBudget } from '../../../../harness/checkers/budget.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Results } from '../../../../harness/contract/results.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import { checkRun, type CheckRunInput } from '../../../../harness/results/checkRun.ts';
+import type { CheckRunInput } from '../../../../harness/results/checkRun.ts';
 import { register } from '../../../../workloads/register.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
 import { described, type Undescribed } from '../../run/described.ts';
+import { checkRun } from '../checkedRun.ts';
 
 export type RunChanges = Partial<CheckRunInput & Pick<Undescribed, 'claim'>>;
 
