@@ -11,8 +11,10 @@ type Answer = Extract<WireOutcome, { readonly kind: 'answer' }>;
 const words = /[\w-]+/g;
 /** In a pattern's text, it stands for one word. */
 const anyWord = '{any}';
-/** A number, or Ordeal's name for an owner or a node. */
-const dataWord = /^[-cn]?\d+$/;
+/** A number, Ordeal's name for an owner or a node, a duration, a part of a date, or a hexadecimal id such as a UUID. */
+const dataWord = /^([-cn]?\d+|\d+(Z|[mun]?s)|\d{4}-\d\d-\d\d[\dT]*|(?=.*\d)[\da-f]{8}[\da-f-]*)$/;
+/** Text with a digit in one of these fields differs from one response to the next. */
+const volatileField = /(id|time|timestamp)$/i;
 /** A number in one of these fields says what happened. Any other is data. */
 const codeField = /(code|status|err)[^.]*$/i;
 /** Deeper parts of a body are left out. */
@@ -29,8 +31,9 @@ export function patternOf(action: Action, response: Answer): ResponsePattern {
       return Object.entries<Json>(value)
         .filter(([name]) => name !== keyOf(action) && !name.includes('.'))
         .flatMap(([name, inner]) => fieldsIn(inner, [...steps, name]));
-    const isData = masked(String(value)) === anyWord || typeof value === 'number';
-    if (isData) return codeField.test(path) ? [[path, value]] : [];
+    const isVolatile = volatileField.test(path) && /\d/.test(String(value));
+    if (isVolatile || typeof value === 'number' || masked(String(value)) === anyWord)
+      return codeField.test(path) ? [[path, value]] : [];
     return [[path, typeof value === 'string' ? masked(value) : value]];
   }
   const fields = fieldsIn(wholeBodyOf(response), []).toSorted(([one], [other]) => (one < other ? -1 : 1));

@@ -93,12 +93,8 @@ export function checkStated(
   const violated = [...assuming.checkers.values()].filter(({ valid }) => valid === false);
   if (history.events.assumed === undefined || violated.length === 0) return assuming;
   const stated = { ...check(withoutAssumedRefusals(history)), history };
-  return unlessAssumed(
-    assuming,
-    stated,
-    assumptionOf(history, violated[0]!.anomalies[0]?.ops ?? []),
-    manifest,
-  );
+  const assumption = assumptionOf(history, violated[0]!.anomalies[0]?.ops ?? []);
+  return unlessAssumed(assuming, stated, assumption, manifest);
 }
 
 /** Up to revision 3, Ordeal skewed the clocks of programs that had not claimed to survive that (engine/assumedSkew.ts). */
@@ -108,11 +104,8 @@ export function unlessSkewed(outcome: CheckOutcome, { config, defaultFaults }: R
     fault === 'clock' && (params['isAdded'] === true || defaultFaults?.includes(fault) === true);
   if (outcome.valid !== false || manifest === undefined || claimsClockSkew(manifest)) return outcome;
   if (!config.schedule.some(isUnasked)) return outcome;
-  const unskewed = {
-    valid: 'unknown',
-    checkers: new Map(),
-    levels: { ...outcome.levels, violated: [] },
-  } as const;
+  const levels = { ...outcome.levels, violated: [] };
+  const unskewed: CheckOutcome = { ...outcome, valid: 'unknown', checkers: new Map(), levels };
   const assumption = { what: message('assumed-clocks'), statedBy: { survivesClockSkew: true } };
-  return unlessAssumed(outcome, { ...outcome, ...unskewed }, assumption, manifest);
+  return unlessAssumed(outcome, unskewed, assumption, manifest);
 }

@@ -6,7 +6,7 @@ import { attemptOutcome } from '../../../harness/client/outcome.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { operationsProfile } from '../../../harness/client/profiles/operations.ts';
 import { RefusalReader } from '../../../harness/client/refusals.ts';
-import { patternOf } from '../../../harness/client/responseShape.ts';
+import { hasBody, patternOf } from '../../../harness/client/responseShape.ts';
 import { UserClient } from '../../../harness/client/userClient.ts';
 import type { Action } from '../../../harness/contract/action.ts';
 import type { ApiOperation, ApiProfile, DeclaredRefusals } from '../../../harness/contract/apiProfile.ts';
@@ -343,6 +343,18 @@ describe('the shape of a response', () => {
       answer(409, { ok: false, code: 7, why: 'n1 follows 5' }),
     ])
       assert.notEqual(shapeOf(other), shape);
+  });
+
+  it('leaves out what no two responses share, so that a declaration of it matches the next', () => {
+    const [first, next] = [
+      ['x7k2m9', '2027-01-04T15:44:07.123Z', '1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed', '3ms'],
+      ['req_81', '2027-01-05T09:00:00.000Z', '6ec0bd7f-11c0-43da-975e-2a8ad9ebae0b', '12ms'],
+    ].map(([requestId, at, uuid, took]) =>
+      answer(409, { errorId: 'E1001', requestId: requestId!, at: at!, why: `${uuid} failed in ${took}` }),
+    );
+    assert.equal(shapeOf(first!), shapeOf(next!));
+    assert(hasBody(next!, patternOf(cas, first!)));
+    assert.match(shapeOf(first!), /E1001/);
   });
 
   it('keeps a code that is text', () => {
