@@ -213,6 +213,7 @@ export interface Doubt {
  * - `path`: the rubric names the path `name`, which the nodes cannot reach;
  * - `function`: the teacher's function `name` threw something other than a failed assertion, or did not end;
  * - `crash`: a node crashed in a generated run, and no item promises responses or the simulator may be the cause;
+ * - `assumed`: a violation rests on an assumption that neither the manifest nor the rubric states;
  * - `unserved`: the program did not serve a request that the directed test `name` needs, but does not demand.
  */
 export interface Cause {
@@ -238,6 +239,7 @@ export interface Cause {
     | 'function'
     | 'storm'
     | 'crash'
+    | 'assumed'
     | 'unserved';
   readonly name?: string;
 }

@@ -167,6 +167,12 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'Corrige la prueba y vuelve a calificar. Si el error es del programa, haz que la prueba compruebe con una aserción lo que da por supuesto',
     },
   },
+  assumed: {
+    remedy: {
+      en: 'The command in the report prints the counterexample, and the line that states the assumption. If your assignment says so too, put that line in the rubric and grade again. Otherwise add a decision',
+      es: 'El comando del informe muestra el contraejemplo y la línea que declara la suposición. Si tu enunciado también lo dice, pon esa línea en la rúbrica y vuelve a calificar. Si no, añade una decisión',
+    },
+  },
   unserved: {
     because: (name) => ({
       en: `the program did not serve a request that the test ${name} needs`,

@@ -4,7 +4,7 @@ import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { isAssumed, type Gap, type Results } from '../../contract/results.ts';
 import { lacksService } from '../../results/evidence/service.ts';
-import type { RunOutcome } from '../../results/manyRuns.ts';
+import { isVacuous, type RunOutcome } from '../../results/manyRuns.ts';
 import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 
 interface Circumstances {
@@ -14,15 +14,20 @@ interface Circumstances {
   readonly isGenerated: boolean;
 }
 
-export function outcomeOfRun(
+/** A run that may be a violation is never vacuous, since a pass can do without those. */
+export function outcomeOfRun(results: Results, recorded: Recorded, circumstances: Circumstances): RunOutcome {
+  const outcome = outcomeOfStanding(results, recorded, circumstances);
+  return isAssumed(results) && (isVacuous(outcome) || outcome === 'missed') ? 'undecided' : outcome;
+}
+
+function outcomeOfStanding(
   results: Results,
   recorded: Recorded,
   { hasFault, isGenerated }: Circumstances,
 ): RunOutcome {
   const { gaps = [], ledger = {} } = results;
   const standing = standingOf(results);
-  if ((standing === 'vacuous' || standing === 'undecided') && (isAssumed(results) || hasRunOut(results)))
-    return 'undecided';
+  if ((standing === 'vacuous' || standing === 'undecided') && hasRunOut(results)) return 'undecided';
   switch (standing) {
     case 'held':
       return 'passed';

@@ -53,6 +53,8 @@ export class Journal {
   /** The stored trial, or undefined if it must be run. */
   lookup(submission: string, key: string): GradedTrial | undefined {
     const trial = this.latest.get(placeOf({ submission, key }))?.trial;
+    // It has a counterexample too. Stating the assumption gives the trial another key.
+    if (trial?.cause?.kind === 'assumed') return trial;
     if (trial === undefined || isInconclusive(trial) || mayBeEnvironmental(trial)) return undefined;
     const isProven = trial.outcome === 'violated' && !trial.isLate;
     const isFinal = trial.outcome === 'held' || isProven || trial.runtime === 'sim';

@@ -5,7 +5,7 @@ import { brokenPromiseIn } from '../../checkers/promises/record.ts';
 import { describeDisturbances, type Disturbance } from '../../contract/disturbance.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
-import { stallKind, type Gap, type Results } from '../../contract/results.ts';
+import { isAssumed, stallKind, type Gap, type Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
 import { markGaps } from '../../results/evidence/marks.ts';
 import { lacksService } from '../../results/evidence/service.ts';
@@ -71,6 +71,11 @@ export function outcomeOf(trial: Trial, results: Results, observed: Observations
   // On a full disk, a correct program can neither start nor keep what it is given.
   if (observed.fullFolder !== undefined && finding.outcome !== 'held')
     return { outcome: 'disturbed', ...diskFull(observed.fullFolder) };
+  // Like the violation that it may be, such a run is neither void nor set aside. It can still lose the points for another reason.
+  if (isAssumed(results) && !['violated', 'broken'].includes(finding.outcome)) {
+    const lost = finding.outcome === 'vacuous' && finding;
+    return { outcome: 'undecided', why: whyOf(results), ...lost, cause: { kind: 'assumed' } };
+  }
   const { internalFailure } = results;
   if (internalFailure === undefined || finding.outcome !== 'violated') return finding;
   const isOnlyFault = classify(trial, withoutFailure(results), observed).outcome === 'held';

@@ -317,8 +317,8 @@ async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<
   if (trial.name === searchName && !isVoid(first)) return first;
   if (first.isUnavailable === true && context.isUnavailable === true) return first;
   if (!inconclusive.includes(first.outcome) || couldNotRun(first)) return first;
-  // The teacher has to correct the function, and a lucky retry would hide that.
-  if (first.cause?.kind === 'function') return first;
+  // The teacher has to correct the function or judge the counterexample, and a lucky retry would hide that.
+  if (first.cause?.kind === 'function' || first.cause?.kind === 'assumed') return first;
   const second = await context.runners.runReal(trial, { ...context, isRetry: true });
   // Alone, the first attempt would have cost the points. Its cause may be the crowd, or a bug that shows only at times.
   const wouldEraseViolation =
@@ -345,11 +345,11 @@ function unconfirmed(trial: PlannedTrial, failure: NotSimulated, context: ItemCo
 /** For a rubric that allows only the simulator. */
 function undecided(
   { name }: PlannedTrial,
-  { whyNot, problem, repeat }: NotSimulated,
+  { whyNot, problem, repeat, cause }: NotSimulated,
   context: ItemContext,
 ): GradedTrial {
   const trial = withCoded({ name, why: whyNot, runtime: 'sim', repeat, seconds: 0 });
-  if (problem === undefined) return { ...trial, outcome: 'undecided' };
+  if (problem === undefined) return { ...trial, outcome: 'undecided', ...(cause && { cause }) };
   const failure = failureBehind(problem);
   const outside = outsideCauseOf(failure, {
     ...circumstancesOf(failure, context),
