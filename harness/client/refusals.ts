@@ -85,7 +85,8 @@ export class RefusalReader {
     const isFalse = outcome.kind === 'ok' && outcome.result === false && action.kind !== 'call';
     if (refusal === undefined) {
       if (outcome.kind === 'ok' && outcome.result !== false && isCreation(action)) this.createsKeys = true;
-      if (declared === undefined) this.doubt(attempt);
+      // A declaration that never matches would switch the check off unnoticed. An empty one means to.
+      if (declared === undefined || Object.keys(declared).length > 0) this.doubt(attempt);
       return isFalse ? {} : undefined;
     }
     this.doubts.set(action.kind, null);

@@ -182,6 +182,18 @@ describe("a program's refusals", () => {
     );
   });
 
+  it('get a warning if their declaration matches none, unless it is empty', () => {
+    const warningsUnder = (refusals: object): number => {
+      const profile = foreign();
+      const operations = { ...profile.operations, cas: { ...profile.operations.cas!, refusals } };
+      const { read, reader } = probed(plain, { ...profile, operations });
+      read(mismatch);
+      return reader.warnings.length;
+    };
+    const declarations = [{ unmet: { status: 412 } }, { unmet: { status: 409 } }, {}];
+    assert.deepEqual(declarations.map(warningsUnder), [1, 0, 0]);
+  });
+
   it('include a 404 that no probe got, from a node that has the route', () => {
     const { read } = probed(plain);
     assert.deepEqual([read(missing), read(missing, cas, false)], ['absent', undefined]);
