@@ -1,6 +1,5 @@
 /** Tests a combination as its author would, under the default faults of its claim. */
 import type { SimResult } from '../../harness/campaign/result.ts';
-import type { Results } from '../../harness/contract/results.ts';
 import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { shellQuote } from '../../harness/text/shellQuote.ts';
 import { runCommand } from '../command.ts';
@@ -61,17 +60,14 @@ export async function trySeeds(combination: Combination): Promise<Finding> {
 const verdictByExitCode = ['pass', 'accused', 'unknown'] as const;
 
 export async function tryCommand(combination: Combination): Promise<Finding> {
-  const isReal = combination.runtime === 'real';
   const { code, stdout, stderr } = await withTemporaryFolder('ordeal-habits-', (out) =>
-    runCommand([...commandOf(combination), '--json', ...(isReal ? ['--out', out] : ['--no-store'])]),
+    runCommand([
+      ...commandOf(combination),
+      ...(combination.runtime === 'real' ? ['--out', out] : ['--no-store']),
+    ]),
   );
   const verdict = code === null ? undefined : verdictByExitCode[code];
   if (verdict === undefined || stdout === '')
     return findingOf(combination, 'rejected', `exit ${code}: ${stderr.slice(-400)}${stdout.slice(0, 400)}`);
-  const result: unknown = JSON.parse(stdout);
-  return findingOf(
-    combination,
-    verdict,
-    isReal ? (result as Results).reasons.join('; ') : reasonOf(result as SimResult),
-  );
+  return findingOf(combination, verdict, stdout.split('\n', 2).join('\n'));
 }

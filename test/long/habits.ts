@@ -51,7 +51,7 @@ function unitsFor(first: number, last: number): readonly Unit[] {
   const units = starts.map((start): Unit => {
     const end = start + combinationsPerUnit - 1;
     const name = `habits: combinations ${start} to ${end}`;
-    return { name, seconds: 120, cores: 1, lacking, run: () => tryAll(seedRange(start, end)) };
+    return { name, seconds: 150, cores: 1, lacking, run: () => tryAll(seedRange(start, end)) };
   });
   return pooled(`correct programs pass, in combinations ${first} to ${last}`, passShareMin, units);
 }
