@@ -35,12 +35,14 @@ const firstKey = 990_000;
 const refusersMax = 3;
 /** Requests that are sent at once, to provoke an abort. */
 const burst = 3;
+/** A follower may hear of a commit only with the next heartbeat, and one pause is no longer than many of those. */
+const pausesBeforeGranted = 6;
 
 export class RefusalProbes {
   private readonly options: RefusalProbesOptions;
   private readonly isEarlier: boolean;
   private keys = 0;
-  /** Whether a pause follows each preparation. */
+  /** Whether pauses follow each preparation. */
   private isPatient = false;
 
   constructor(options: RefusalProbesOptions) {
@@ -150,7 +152,8 @@ export class RefusalProbes {
       const isSupported = this.options.profile.operations[action.kind] !== undefined;
       if (!isSupported || !(yield* this.ask(writer, action)).isOk) return undefined;
     }
-    if (this.isPatient) yield null;
+    const pauses = 'refusal' in question ? 1 : pausesBeforeGranted;
+    if (this.isPatient) for (let count = 0; count < pauses; count++) yield null;
     return actions.at(-1);
   }
 

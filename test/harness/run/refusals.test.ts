@@ -134,6 +134,16 @@ describe("a program's refusals", () => {
     assert.equal(read(mismatch), 'unmet');
   });
 
+  it('count although a follower lags by several pauses', () => {
+    let askedAt: number | undefined;
+    const { read } = probed((now) => {
+      if (now.node === 'n2' && now.isMet) askedAt = now.pauses;
+      const isBehind = now.node === 'n3' && now.isMet && now.pauses - askedAt! < 4;
+      return isBehind ? mismatch : plain(now);
+    });
+    assert.equal(read(mismatch), 'unmet');
+  });
+
   it('count although the node that takes the writes forwards them, and lags', () => {
     const { read } = probed((now) => (now.node === 'n1' && now.isFresh ? mismatch : plain(now)));
     assert.equal(read(mismatch), 'unmet');
