@@ -173,7 +173,7 @@ function finishRound(plan: Plan, state: State, nowNs: number): State {
   const watched = updated.filter((key) => {
     // A user's system promises no sync of all keys in each interval: this key may be waiting behind those that change.
     const quietSinceNs = plan.read.isExact === true ? changedNs : key.quietSinceNs;
-    const isQuiet = nowNs - quietSinceNs >= quietIntervals * intervalNs;
+    const isQuiet = !plan.settling.isIntervalAssumed && nowNs - quietSinceNs >= quietIntervals * intervalNs;
     return key.agreed < agreeingRounds && !(key.quietRounds >= key.quietRoundsMin && isQuiet);
   });
   const rounds = Math.max(quietIntervals + 1, ...watched.map(({ quietRoundsMin }) => quietRoundsMin));

@@ -44,6 +44,8 @@ export interface ConvergenceTiming {
   /** How often replicas exchange state. */
   readonly intervalMs: number;
   readonly deadlineMs: number;
+  /** The interval is only that of a reference model. It paces the reads, which then go on until the deadline. */
+  readonly isIntervalAssumed?: true;
 }
 
 /**

@@ -112,6 +112,8 @@ const since = {
   'whole-shutdowns': 4,
   /** The final reads of a transactional workload spread their attempts over five seconds (workloads/transactions.ts). */
   'paced-final-transactions': 4,
+  /** The followers of a program get until the deadline to agree, unless it states its pace (systemDescription.ts). */
+  'patient-convergence': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -62,7 +62,7 @@ export function describeSystem(
 ): SystemDescription {
   const { options, nodes, submission } = config;
   const { protocol, deduplicates = false, customFaults = [] } = definition;
-  const claim = definition.claim?.(options) ?? nothingClaimed;
+  const claim = claimIn(definition, config, revision);
   const roster = rosterOf(definition, options, nodes);
   const timeoutMs = testsReferenceModel(config) ? definition.failoverTimeoutMs?.(options) : undefined;
   return {
@@ -81,6 +81,16 @@ export function describeSystem(
     size: stated(submission === undefined ? definition.nodesDefault : submission.manifest.nodes),
     roster,
   };
+}
+
+/** Followers may have to wait for an election, and only its `pace` says how long that takes in a program. */
+function claimIn(definition: Definition, config: SystemConfig, revision: number | undefined): Claim {
+  const claim = definition.claim?.(config.options) ?? nothingClaimed;
+  const { converges } = claim;
+  if (converges === undefined || config.submission === undefined || definition.leaderless === true)
+    return claim;
+  const isStated = paceOf(config)?.failoverSeconds !== undefined || !applies('patient-convergence', revision);
+  return isStated ? claim : { ...claim, converges: { ...converges, isIntervalAssumed: true } };
 }
 
 /** A program has to survive skewed clocks only if its manifest says so, or a flag, a test or a statement has asked for them. */

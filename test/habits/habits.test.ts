@@ -57,6 +57,12 @@ describe('a correct store with ordinary habits', function () {
   for (const combination of coveringCombinations())
     it(`is not accused: ${titleOf(combination)}`, async () => assertNotAccused(await trySeeds(combination)));
 
+  it('is not accused if its followers agree only after a slow election', async () => {
+    const combination = drawCombination(206, { ...simulated, length: 1 });
+    assert.ok(combination.habits.includes('slow-elections'));
+    assertNotAccused(await trySeeds({ ...combination, seed: 1281 }));
+  });
+
   it(`is not accused: ${titleOf(real)}`, async () => assertNotAccused(await tryCommand(real)));
 
   it(`is not accused: ${titleOf(sandboxed)}`, async function () {
