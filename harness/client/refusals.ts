@@ -8,7 +8,7 @@
  * - It is assumed to be one, which steers the run but cannot convict (results/assumptions.ts): a user's code returned `false`, or a probe
  *   that had to be refused got a response of that shape (run/refusalProbes.ts), or it is a 404 from a node that has the route.
  */
-import { fieldsOf, type Json } from '../base/json.ts';
+import { fieldsOf, isObject, type Json } from '../base/json.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiOperation, ApiProfile, DeclaredRefusals, ResponsePattern } from '../contract/apiProfile.ts';
 import { errorKind } from '../contract/errors.ts';
@@ -89,7 +89,8 @@ export class RefusalReader {
       if (declared === undefined || Object.keys(declared).length > 0) this.doubt(attempt);
       return isFalse ? {} : undefined;
     }
-    this.doubts.set(action.kind, null);
+    // That a key is missing does not show that a mismatch is understood.
+    if (action.kind !== 'cas' || attempt.response.status !== 404) this.doubts.set(action.kind, null);
     if (this.isAboutState(action, refusal)) return found;
     return isFalse || declared || assumed ? { assumed } : undefined;
   }
@@ -185,8 +186,11 @@ export class RefusalReader {
       noEffect: 'decided' in outcome && outcome.decided,
     };
     if (!mayBeRefusal[outcome.kind]) return;
-    const facts = { kind, response: quotationOf(this.profile, action, response) };
-    const declaration = { [response.status === 404 ? 'absent' : 'unmet']: patternOf(action, response) };
+    const pattern = patternOf(action, response);
+    // Without its data, all seeds of a campaign give the same warning.
+    const shown = isSuccess && isObject(response.body) ? { ...response, body: pattern.body ?? {} } : response;
+    const facts = { kind, response: quotationOf(this.profile, action, shown) };
+    const declaration = { [response.status === 404 ? 'absent' : 'unmet']: pattern };
     const warning = callsUserCode(this.profile)
       ? message('refusals-unchecked', { ...facts, hasAdapter: true })
       : message('refusals-undeclared', { ...facts, line: `"refusals": ${JSON.stringify(declaration)}` });

@@ -10,7 +10,7 @@ import {
 import { RefusalProbes } from '../run/refusalProbes.ts';
 import type { Prober } from './prober.ts';
 
-/** Undefined if the manifest has the field, or if no response was given to refused requests alone. `writer` accepts writes. */
+/** Undefined if the manifest has the field, or if no response was given to mismatches alone. `writer` accepts writes. */
 export async function proposedRefusals(
   prober: Prober,
   profile: ApiProfile,
@@ -26,6 +26,9 @@ export async function proposedRefusals(
     refusal,
     response: JSON.parse(shape) as ResponsePattern,
   }));
-  const declaration = declarationOf(seen);
-  return Object.keys(declaration).length === 0 ? undefined : declaration;
+  // A missing key's 404 is all that is learnt if the response to a mismatch is vague.
+  const declaration = declarationOf(
+    seen.filter((one) => one.refusal !== 'unmet' || one.response.status !== 404),
+  );
+  return declaration.unmet === undefined ? undefined : declaration;
 }

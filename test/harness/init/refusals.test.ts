@@ -11,13 +11,14 @@ describe('the refusals that init proposes', () => {
   const nodes = [1, 2].map(nodeId);
   const notLeader = { ok: false, why: 'not the leader' };
 
-  /** The first node has the data, and the second declines. Each of these is the body of a 409. */
-  function proposed(mismatch: Json, missing: Json = mismatch) {
+  /** The first node has the data, and the second declines. Each of these is the body of a 409, unless `statuses` differ. */
+  function proposed(mismatch: Json, missing: Json = mismatch, statuses = [409, 409]) {
     const data = new Map<unknown, unknown>();
     function respond(host: string, request: Json | undefined): readonly [number, Json] {
       const { key, value, from, to } = fieldsOf(request);
       if (host !== 'n1') return [409, notLeader];
-      if (value === undefined && data.get(key) !== from) return [409, data.has(key) ? mismatch : missing];
+      if (value === undefined && data.get(key) !== from)
+        return data.has(key) ? [statuses[0]!, mismatch] : [statuses[1]!, missing];
       data.set(key, value ?? to);
       return [200, {}];
     }
@@ -37,6 +38,10 @@ describe('the refusals that init proposes', () => {
       unmet: { status: 409, body: { error: 'it holds {any}' } },
       absent: { status: 409, body: { error: 'no key' } },
     });
+  });
+
+  it('are none if only a missing key gets a clear response', async () => {
+    assert.equal(await proposed({ success: false }, { error: 'not found' }, [200, 404]), undefined);
   });
 
   it('leave out a pattern that another response would fit too', async () => {

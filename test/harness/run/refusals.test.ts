@@ -192,6 +192,13 @@ describe("a program's refusals", () => {
     );
   });
 
+  it('that are vague get their warning although a missing key was understood', () => {
+    const { read, reader } = probed((now) => (now.held === null ? missing : vaguely(now)));
+    assert.notEqual(read(missing), undefined);
+    read(answer(200, { ok: false, held: 4 }));
+    assert.match(inEnglish(reader.warnings[0]!), /because "200 \{"ok":false\}".*"unmet":\{"status":200/);
+  });
+
   it('get a warning if their declaration matches none, unless it is empty', () => {
     const warningsUnder = (refusals: object): number => {
       const profile = foreign();
