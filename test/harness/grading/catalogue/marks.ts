@@ -14,7 +14,7 @@ export const catalogueMarks: Readonly<Record<string, Readonly<Record<string, Row
     'ignores-causes': { must: ['causes'], mark: 90, loses: { causes: 10 } },
     'last-arrival-wins': { must: ['conflicts'], mark: 75, loses: { conflicts: 15, faults: 10 } },
     'no-tie-break': { must: ['conflicts'], mark: 75, loses: { conflicts: 15, faults: 10 } },
-    'wall-clock': { must: ['clocks'], mark: 80, loses: { clocks: 10, faults: 10 } },
+    'wall-clock': { must: ['clocks'], mark: 90, loses: { clocks: 10 } },
     'ranks-as-text': { must: ['newer-wins'], mark: 65, loses: { causes: 10, 'newer-wins': 15, faults: 10 } },
     'history-capped': {
       must: ['catches-up'],
