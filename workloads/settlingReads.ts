@@ -2,6 +2,7 @@
  * Final reads for replicas that claim to converge. Every key is read at every node, in rounds, until all nodes agree
  * in two consecutive rounds. A key on which they disagree is abandoned at the deadline, or once nothing has changed
  * for five sync intervals and for enough rounds to prove divergence (harness/checkers/objects/convergence.ts).
+ * If the interval is only assumed, it is kept until the deadline.
  *
  * A single endpoint, such as a proxy, may reach a different node each time, so it must return the same value for five
  * intervals.

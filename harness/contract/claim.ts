@@ -25,7 +25,7 @@ export interface Claim extends Coded {
    * the context that the client passes back.
    */
   readonly siblings?: true;
-  /** Decides which writes `no-lost-writes` counts as lost. If absent, a named leader or a single node implies `log`. */
+  /** Decides which writes `no-lost-writes` counts as lost. If absent, a single node implies `log`, and a named leader only suggests it. */
   readonly writeOrder?: WriteOrder;
 }
 

@@ -310,7 +310,7 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly protocol?: 'raft';
   /**
    * For `no-lost-writes`: with `log`, a write replaces all that ended before it started; with `merged`, an older one may win.
-   * Default: `log` with a named leader, Raft or a single node. Otherwise a verdict that depends on it is unknown.
+   * Default: `log` with Raft or a single node. Otherwise a verdict that depends on it is unknown.
    */
   readonly writeOrder?: Exclude<WriteOrder, 'log-with-retries'>;
   /** The timeout for one operation, including `connect`. Default: 1000. */
