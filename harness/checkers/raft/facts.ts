@@ -73,6 +73,8 @@ interface Watched {
 export class NodeFacts {
   /** The latest fact of the previous lives that the node must have stored. */
   stored: Fact | undefined;
+  /** The latest fact of this life since which the node has had time to store a change, or to show one. */
+  settled: Fact | undefined;
   commitWentBack = false;
   private readonly trust: Trust;
   private life: number | undefined;
@@ -87,7 +89,6 @@ export class NodeFacts {
   /** Until then, the node's role may be left over from its previous term. */
   private doubtUntilNs = -Infinity;
   private unsettled: { readonly fact: Fact; readonly watchedNs: number }[] = [];
-  private settled: Fact | undefined;
 
   constructor(trust: Trust) {
     this.trust = trust;

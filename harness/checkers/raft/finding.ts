@@ -25,8 +25,8 @@ export interface Finding {
 }
 
 export interface Check {
-  /** Facts arrive in order of time. `stored` is what the node had stored before its last restart. */
-  add(fact: Fact, stored: Fact | undefined): void;
+  /** Facts arrive in order of time. `stored` and `settled` are those of the node's `NodeFacts`. */
+  add(fact: Fact, stored: Fact | undefined, settled: Fact | undefined): void;
   /** The invariants that the facts could have broken. */
   readonly checked: ReadonlySet<InvariantName>;
   /** Call it when the run has ended. */

@@ -28,6 +28,8 @@ export class LogCheck implements Check {
   private highestCommitted = 0;
   private readonly latest = new Map<NodeId, Logged>();
   private readonly starts = new Map<number, Start[]>();
+  /** By term: each fact that had a later entry of it than all before. */
+  private readonly records = new Map<number, { readonly last: number; readonly fact: Fact }[]>();
   /** Each node's longest committed prefix. */
   private readonly prefixes = new Map<NodeId, CommittedPrefix>();
   /** By term: the last entry that a node in that term considered committed, and the first log of its leader. */
@@ -44,7 +46,7 @@ export class LogCheck implements Check {
     return hasLaterLeader ? new Set([...this.seen, 'leader-completeness']) : this.seen;
   }
 
-  add(given: Fact, stored: Fact | undefined): void {
+  add(given: Fact, stored: Fact | undefined, settled: Fact | undefined): void {
     if (given.log === undefined) return;
     const fact = given as Logged;
     const { node, life, log } = fact;
@@ -65,6 +67,7 @@ export class LogCheck implements Check {
       this.checkRestart(stored as Logged, before!, fact);
     }
     this.checkMatching(fact);
+    if (this.isAtomic) this.checkOrigin(fact, settled);
     this.checkCommitted(fact);
     this.noteLeadership(fact);
   }
@@ -148,6 +151,35 @@ export class LogCheck implements Check {
         message('logs-differ-before', { who, term, index: Math.max(first, other.first) }),
       );
     }
+  }
+
+  /**
+   * Only the leader of a term makes its entries, and it keeps them while it leads. It may send one before it stores and shows it,
+   * so it has to lack the entry for as long as that takes. A log that lags could lack it for any time.
+   */
+  private checkOrigin(fact: Logged, settled: Fact | undefined): void {
+    for (const { term, last } of fact.log.terms.runs) {
+      const records = this.records.get(term) ?? [];
+      if (last > (records.at(-1)?.last ?? 0)) records.push({ last, fact });
+      this.records.set(term, records);
+    }
+    const { node, role, term, log } = fact;
+    if (role !== 'leader' || term === undefined || settled?.role !== 'leader' || settled.term !== term)
+      return;
+    const records = this.records.get(term) ?? [];
+    const beyond = records[records.findLastIndex(({ last }) => last <= log.end) + 1];
+    if (beyond === undefined || beyond.fact.node === node || beyond.fact.timeNs >= settled.fromNs) return;
+    this.found.add(
+      'log-matching',
+      [beyond.fact, fact],
+      message('entry-without-leader', {
+        node: beyond.fact.node,
+        term,
+        index: beyond.last,
+        leader: node,
+        end: log.end,
+      }),
+    );
   }
 
   private checkCommitted(fact: Logged): void {

@@ -152,7 +152,7 @@ export class RaftCheck {
       const fact = facts.add(sample);
       if (fact === undefined) continue;
       elections.add(fact, facts.stored);
-      logs.add(fact, facts.stored);
+      logs.add(fact, facts.stored, facts.settled);
     }
     const commitWentBack = [...nodes.values()].some((facts) => facts.commitWentBack);
     return { numbering, elections, logs, commitWentBack };

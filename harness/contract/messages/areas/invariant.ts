@@ -105,6 +105,12 @@ export const invariantMessages = {
     es: ({ who, term, index }) =>
       `${who} tienen una entrada del término ${term} en el índice ${index}, pero difieren antes de ella`,
   }),
+  'entry-without-leader': entry<Texts<'node' | 'term' | 'index' | 'leader' | 'end'>>({
+    en: ({ node, term, index, leader, end }) =>
+      `${node} has an entry of term ${term} at index ${index} that no leader made: the log of ${leader}, which leads that term, still ends at index ${end}`,
+    es: ({ node, term, index, leader, end }) =>
+      `${node} tiene una entrada del término ${term} en el índice ${index} que no creó ningún líder: el log de ${leader}, que lidera ese término, aún termina en el índice ${end}`,
+  }),
   'applied-commands-differ': entry<Texts<'node' | 'command' | 'index' | 'otherNode' | 'otherCommand'>>({
     en: ({ node, command, index, otherNode, otherCommand }) =>
       `${node} applied ${command} at index ${index}, but ${otherNode} then applied ${otherCommand} there`,

@@ -27,7 +27,8 @@ export const mistakes = [
   'forgets-entries',
   'forgets-term',
 ] as const;
-export type Mistake = (typeof mistakes)[number];
+/** Only an atomic state shows the last one before it does harm. */
+export type Mistake = (typeof mistakes)[number] | 'appends-twice';
 
 const steps = 500;
 /** The last steps have no faults, so that the logs become equal. */
@@ -109,8 +110,12 @@ class Cluster {
       if (!matches && this.mistake !== 'skips-previous-term') return;
       const hasAll = log.every((entry, at) => at < previous || follower.log[at] === entry);
       const keeps = hasAll && this.mistake !== 'truncates';
+      const repeated =
+        this.mistake === 'appends-twice' ? log.slice(previous).filter((one) => one === term) : [];
       this.change(follower.number, {
-        log: keeps ? follower.log : [...follower.log.slice(0, previous), ...log.slice(previous)],
+        log: keeps
+          ? [...follower.log, ...repeated]
+          : [...follower.log.slice(0, previous), ...log.slice(previous)],
         commit: Math.max(follower.commit, commit),
       });
       this.send(follower.number, number, term, (leader) => {

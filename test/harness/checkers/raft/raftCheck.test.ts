@@ -8,6 +8,7 @@ import { candidate, follower, healed, held, leader, logOf, verdictOf, type Step 
 
 const twoCandidates = [candidate(1, 2, { votedFor: 'a' }), candidate(2, 2, { votedFor: 'b' })];
 const voteThenOther = [follower(3, 2, { votedFor: 'a' }), follower(3, 2, { votedFor: 'b' })];
+const [behind, ahead] = [leader(1, 2, logOf(2, 1, 2)), follower(2, 2, logOf(2, 1, 2, 2))];
 
 /** The invariant, the explanation, the samples that break it, and similar ones that do not. */
 const cases: readonly (readonly [string, string, readonly Step[], ...(readonly Step[])[]])[] = [
@@ -83,6 +84,22 @@ const cases: readonly (readonly [string, string, readonly Step[], ...(readonly S
     [follower(1, 3, logOf(0, 1, 1)), follower(2, 3, logOf(0, 2, 3)), ...healed(4, 4)],
   ],
   [
+    'log-matching',
+    'n2 has an entry of term 2 at index 3 that no leader made: the log of n1, which leads that term, still ends at index 2',
+    [ahead, ...held(behind)],
+    // The leader was sampled first.
+    [...held(behind), ahead],
+    // It sends an entry before it stores and shows it, and may crash in between.
+    [...held(behind), ahead, behind, behind, ...held(leader(1, 2, logOf(2, 1, 2, 2)))],
+    [...held(behind), ahead, behind, [1, 'restart'], ...held(follower(1, 2, logOf(0, 1, 2)))],
+    // The entry is from an earlier leader, or a later one.
+    [follower(2, 2, logOf(1, 1, 1, 1)), ...held(leader(1, 2, logOf(1, 1, 2)))],
+    [follower(2, 3, logOf(2, 1, 2, 3)), ...held(behind)],
+    // The leader has it in a snapshot, and may not say so.
+    [ahead, ...held(leader(1, 2, { logFrom: 4, ...logOf(3) }))],
+    [ahead, ...held(leader(1, 2, logOf(3, 2)))],
+  ],
+  [
     'leader-completeness',
     'n2 is the leader in term 3 but lacks entry 2 (from term 2), which n1 considered committed in term 2',
     [leader(1, 2, logOf(2, 1, 2)), leader(2, 3, logOf(0, 1)), ...healed(4, 1, 2)],
@@ -148,6 +165,10 @@ describe('the check of sampled Raft states', () => {
       follower(1, 2, logOf(4, 1, 1, 1)),
     ];
     assert.equal(verdictOf([...short, ...held(follower(1, 2, logOf(4, 1, 1, 1, 1)))], false).failure, null);
+  });
+
+  it('lets a leader whose log may lag show fewer entries than a follower', () => {
+    assert.equal(verdictOf([...held(ahead), ...held(behind)], false).failure, null);
   });
 
   it('convicts a log that may lag only once it has an entry of the current term', () => {

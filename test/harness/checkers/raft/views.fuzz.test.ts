@@ -7,6 +7,7 @@ import {
   lags,
   numberedStyles,
   silentStyles,
+  storingLeader,
   verdictOf,
   wholeStyles,
   type Style,
@@ -36,6 +37,16 @@ describeDeeper('a correct execution of Raft', (isDeep) => {
       }
     });
 
+  it('is not accused if its leaders send entries before they show them', () => {
+    for (const [name, style] of Object.entries(styles))
+      for (const [seed, execution] of executions.entries()) {
+        const prng = createPrng(`storing/${name}/${seed}`);
+        const view = { style, lag: storingLeader, gapMax: prng.pick([1, 3, 10]), isAtomic: true };
+        const { failure } = verdictOf(execution, view, prng);
+        assert.equal(failure, null, `${name}, seed ${seed}: ${failure?.explanation}`);
+      }
+  });
+
   // Its state is also that of a wrong Raft whose empty follower appends entries without checking the one before them.
   it('is still accused, under a stated assumption, if an empty follower gets a snapshot and gives no logFrom', () => {
     const untilFault = executionOf(65).slice(0, 125);
@@ -60,6 +71,17 @@ describe('a mistake in an execution of Raft', () => {
   const isCaught = (execution: Execution, view: View): boolean =>
     verdictOf(execution, view, createPrng('caught')).failure !== null;
   const { snapshots, 'entries with indexes': indexes } = numberedStyles;
+
+  it('shows as an entry that no leader made, if a follower appends one twice', () => {
+    const execution = executionOf(1, 'appends-twice');
+    for (const [name, style] of Object.entries(styles)) {
+      const { failures } = verdictOf(execution, { style, isAtomic: true }, createPrng('caught'));
+      assert.ok(
+        failures.some(({ explanation }) => explanation.includes('that no leader made')),
+        name,
+      );
+    }
+  });
 
   for (const mistake of mistakes) {
     const seedShownIn = (view: View): number | undefined =>

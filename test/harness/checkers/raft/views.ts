@@ -90,6 +90,15 @@ export const lags: Readonly<Record<string, Lag>> = {
   'only committed entries': (states) => cutTo(states.at(-1)!, states.at(-1)!.commit),
 };
 
+/** A leader that sends entries while it stores them, and shows them only afterwards. */
+export const storingLeader: Lag = (states) => {
+  const now = states.at(-1)!;
+  const before = states.at(-7) ?? states[0]!;
+  if (now.role !== 'leader') return now;
+  const inherited = now.log.filter((term) => term < now.term).length;
+  return cutTo(now, Math.max(inherited, now.commit, before.term === now.term ? before.log.length : 0));
+};
+
 export interface View {
   readonly style: Style;
   readonly lag?: Lag;
