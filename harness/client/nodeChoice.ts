@@ -13,7 +13,7 @@ import type { Prng } from '../base/prng.ts';
 
 /** Fraction of operations sent to the home node instead of the remembered one, so that clients spread out again. */
 const homeRatio = 0.02;
-const pauseMinMs = 5;
+export const pauseMinMs = 5;
 const pauseMaxMs = 200;
 /** A client that keeps to one side of a cut is there to meet a new leader in its first moments. */
 const sidePauseMaxMs = 40;

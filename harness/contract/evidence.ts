@@ -33,6 +33,7 @@ export type Witness =
   // Of faults.
   | Effect
   | 'links-used'
+  | 'separation'
   | 'data-reached'
   | 'member-changed'
   // Of checkers.

@@ -30,7 +30,7 @@ export const partition: Fault = {
   name: 'partition',
   meaning: 'cuts the links between groups of nodes; messages are held or dropped, or connections reset',
   kind: 'partitions',
-  evidence: ['link-cut', 'links-used'],
+  evidence: ['link-cut', 'links-used', 'separation'],
   simulated: 'often',
   plot: { color: '#30638e', label: 'partition' },
   lasts: { min: 0.5, max: 0.85 },

@@ -37,7 +37,7 @@ import { situationReports } from './situations.ts';
 import { tookEffect } from './evidence/faults.ts';
 import { withProbeValues } from './probeValues.ts';
 import { requiringEvidence, type PlanWithEvidence } from './evidence/index.ts';
-import { linkWarnings } from './evidence/links.ts';
+import { linkWarnings, sharedFolderWarnings } from './evidence/links.ts';
 import { rejectionWarnings } from './evidence/rejections.ts';
 import type { RunFacts } from './evidence/scene.ts';
 import { servedIn } from './evidence/service.ts';
@@ -183,6 +183,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...gaveUpWarnings({ valid, gaveUp }),
       ...warningsOfChecks(input, checkers, plan),
       ...warningsOfFaults(input, history, faults),
+      ...sharedFolderWarnings(config, events),
       ...linkWarnings(input, events, plan.ledger),
       ...diskAssumptions(events),
       ...takeoverAdvice(input, events),

@@ -3,6 +3,7 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
 import { assumedSkewWarnings } from '../../engine/assumedSkew.ts';
 import { takeoverAdvice } from '../../results/evidence/failover.ts';
+import { sharedFolderWarnings } from '../../results/evidence/links.ts';
 import { singleNodeWarnings } from '../../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
 import {
@@ -200,6 +201,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   const caveats = [
     ...events.flatMap(hiddenReplicaWarnings),
     ...unknownLeaderWarnings(events, aim),
+    ...sharedFolderWarnings(plan.config, events),
     ...takeoverAdvice({ config: plan.config, observed: simulated.observed }, events),
     ...phrasesOf(results, results.warnings).filter(isAboutResponses),
     ...phrasesOf(results, results.warnings).filter(isAboutMaelstrom),

@@ -3,8 +3,8 @@
  * have nothing to exchange. But if nodes share data and no link ever carried anything, the data went another way. So may any
  * data, if a node was seen to connect to another around their link.
  */
-import type { Json } from '../../base/json.ts';
 import { nodeOf } from '../../checkers/objects/rows.ts';
+import type { RunConfig } from '../../contract/config.ts';
 import type { Observed } from '../../contract/evidence.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
@@ -13,6 +13,7 @@ import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { implies } from '../../verdict/levels.ts';
+import { crossingIn } from './crossings.ts';
 import { faultsNeeding, injectedFaults, tookEffect, witnessesOfFault } from './faults.ts';
 import { seenUnless } from './ledger.ts';
 import type { RunFacts, RunScene } from './scene.ts';
@@ -87,12 +88,20 @@ export function linkWarnings(
   ];
 }
 
+/** What goes through a shared folder need not be a value, so the history may not show it. */
+export function sharedFolderWarnings(config: RunConfig, events: readonly FaultEvent[]): readonly Phrase[] {
+  const isShared = config.submission?.manifest.sharedFolder === true;
+  return isShared && faultsNeeding('links-used', events).length > 0 ? [message('shared-folder')] : [];
+}
+
 /** If the listed addresses are wrong, a leader that serves every client may still replicate unseen. */
-function sharesData({ plan, history, spec }: RunScene, hasListedLinks: boolean): boolean {
+function sharesData(scene: RunScene, hasListedLinks: boolean): boolean {
+  const { plan, history, spec } = scene;
   if (spec !== undefined && unsharedSpecs.includes(spec.name)) return false;
   const isClaimed = plan.levels.some((level) => sharingLevels.some((weaker) => implies(level, weaker)));
   if (isClaimed && (hasListedLinks || hasSharedKey(history, plan.observers))) return true;
-  return hasCrossedValue(history);
+  // Links that carried nothing were as good as cut for the whole run.
+  return crossingIn(scene, [{ first: 0, end: history.length, reachOf: (node) => [node] }]) !== undefined;
 }
 
 /** Whether a key was updated, and was served by several nodes. */
@@ -102,34 +111,8 @@ function hasSharedKey(history: History, observers: readonly string[]): boolean {
   const updated = new Set<number>();
   for (let row = 0; row < length; row++) {
     if (outcome[row] !== okOutcome) continue;
-    addTo(servers, key[row]!, nodeOf(history, row));
+    servers.set(key[row]!, (servers.get(key[row]!) ?? new Set<number>()).add(nodeOf(history, row)));
     if (!observers.includes(history.events.fNames.get(f[row]!))) updated.add(key[row]!);
   }
   return [...updated].some((id) => servers.get(id)!.size > 1);
-}
-
-/** Whether a node returned a value that clients gave only to other nodes. */
-function hasCrossedValue(history: History): boolean {
-  const { key, input, output, outcome, length } = history.operations;
-  const valuesOf = (row: number, id: number): readonly string[] =>
-    scalarsIn(history.events.values.get(id)).map((scalar) => JSON.stringify([key[row], scalar]));
-  const receivers = new Map<string, Set<number>>();
-  for (let row = 0; row < length; row++)
-    for (const value of valuesOf(row, input[row]!)) addTo(receivers, value, nodeOf(history, row));
-  for (let row = 0; row < length; row++) {
-    if (outcome[row] !== okOutcome) continue;
-    const node = nodeOf(history, row);
-    if (valuesOf(row, output[row]!).some((value) => receivers.get(value)?.has(node) === false)) return true;
-  }
-  return false;
-}
-
-/** Null, booleans, 0 and the empty string are left out, since a node can return them without having heard of them. */
-function scalarsIn(value: Json): readonly Json[] {
-  if (!value || value === true) return [];
-  return typeof value === 'object' ? Object.values(value).flatMap(scalarsIn) : [value];
-}
-
-function addTo<Key>(sets: Map<Key, Set<number>>, key: Key, node: number): void {
-  sets.set(key, (sets.get(key) ?? new Set<number>()).add(node));
 }

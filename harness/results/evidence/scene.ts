@@ -13,7 +13,7 @@ import type { CheckPlan } from '../../verdict/checkPlan.ts';
 /** What is known about a history that Ordeal recorded. */
 export interface RunFacts extends Pick<
   Recorded,
-  'observed' | 'defaultFaults' | 'abandoned' | 'interrupted' | 'linkCounts'
+  'observed' | 'defaultFaults' | 'abandoned' | 'interrupted' | 'linkCounts' | 'probes'
 > {
   readonly config: RunConfig;
   readonly description: SystemDescription;

@@ -3,6 +3,7 @@ import type { Effect, Need, Witness } from '../../contract/evidence.ts';
 import { withCoded } from '../../contract/messages/index.ts';
 import type { Gap, Sighting } from '../../contract/results.ts';
 import { claimsToSurvive } from '../../faults/survival.ts';
+import { separationSightings } from './crossings.ts';
 import { diskGap } from './disks.ts';
 import { exitGap } from './exits.ts';
 import { failoverDueMin, failoverSightings } from './failover.ts';
@@ -52,6 +53,7 @@ export const observers: Readonly<Record<Witness, Observer>> = {
   'link-slowed': ofEffect('link-slowed'),
   'link-flaky': ofEffect('link-flaky'),
   'links-used': inRun(linkSightings),
+  separation: inRun(separationSightings),
   fault: onceInRun((scene) => faultGap(scene.events, scene.run.config.faults, idleFaults(scene))),
   'data-reached': onceInRun(({ events }) => diskGap(events)),
   failover: { ...inRun(failoverSightings), isPooled: true, dueMin: failoverDueMin },

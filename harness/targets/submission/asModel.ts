@@ -198,9 +198,6 @@ export function submissionWarnings(
             detail: manifest.ports === undefined ? '' : message('or-netns'),
           }),
         ]),
-    ...(manifest.sharedFolder === true && faultsOf(...linkFaults).some((fault) => faults.includes(fault))
-      ? [message('shared-folder')]
-      : []),
     ...(manifest.durable === false && killed.length > 0
       ? [message('not-durable', { name: manifest.name, faults: killed.join(', ') })]
       : []),

@@ -320,6 +320,12 @@ export const gapMessages = {
     es: ({ faults, from, to }) =>
       `los fallos de red (${faults}) no cuentan: ${from} se conectó con ${to} en una dirección a la que no afectan. Usa solo las direcciones de otros nodos que Ordeal da a cada uno, o ejecuta con --network netns`,
   }),
+  'value-crossed': entry<Texts<'key' | 'value' | 'from' | 'to'>>({
+    en: ({ key, value, from, to }) =>
+      `the partitions tested nothing: while ${from} was cut off from ${to}, ${value} was written to ${key} at ${from}, and ${to} returned it. The nodes probably share a file, a Unix socket or a database, or use other addresses than those that Ordeal gives them. Let them exchange data only through those addresses, or choose other faults`,
+    es: ({ key, value, from, to }) =>
+      `las particiones no probaron nada: mientras ${from} estaba aislado de ${to}, se escribió ${value} en ${key} en ${from}, y ${to} lo devolvió. Probablemente los nodos comparten un archivo, un socket Unix o una base de datos, o usan direcciones distintas de las que Ordeal les da. Haz que intercambien datos solo mediante esas direcciones, o elige otros fallos`,
+  }),
   'no-packet-dropped': entry({
     en: () =>
       'no partition dropped a packet. Check that hosts.addresses lists the addresses from which the nodes reach each other',

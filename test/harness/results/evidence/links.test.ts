@@ -5,13 +5,13 @@ import { planTest } from '../../../../harness/engine/planTest.ts';
 import type { CheckRunInput } from '../../../../harness/results/checkRun.ts';
 import { register } from '../../../../workloads/register.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
-import { event, fault, gapsIn, heal, read, resultsOf, write, type Step } from './runs.ts';
+import { byClient, event, fault, gapsIn, heal, read, resultsOf, write, type Step } from './runs.ts';
 
 const effects = { 'link-cut': 2, 'node-paused': 1 };
 const silent: Observed = { ordered: effects, applied: effects, linkMessages: 0 };
 const config = { ...defaultConfig, faults: ['partition', 'pause'] };
 const cut = fault('partition');
-const shared = [write(1), heal, read(1, { node: 'n2' })];
+const shared = [write(1), heal, byClient(1, read(1, { node: 'n2' }))];
 const unshared = [
   write(1),
   write(2, { key: 'y', node: 'n2' }),

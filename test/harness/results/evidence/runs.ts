@@ -42,6 +42,7 @@ export const write = (value: Json, more?: Call): Step => call('write', value, mo
 export const read = (result: Json, more?: Call): Step => call('read', null, { result, ...more });
 export const event = (f: string, value: Json = {}): Step => [{ process: 'nemesis', type: 'info', f, value }];
 export const times = (count: number, step: Step): Step => Array.from({ length: count }, () => step).flat();
+export const byClient = (process: number, step: Step): Step => step.map((op) => ({ ...op, process }));
 export const heal: Step = event('heal', { started: [] });
 
 /** A fault at n1 that starts and ends. */

@@ -8,7 +8,7 @@ import type { RunFacts, RunScene } from '../../../../harness/results/evidence/sc
 import { echo } from '../../../../harness/specs/echo.ts';
 import { uniqueIds } from '../../../../harness/specs/uniqueIds.ts';
 import { described } from '../../run/described.ts';
-import { call, fault, read, write, type Step } from './runs.ts';
+import { byClient, call, fault, read, write, type Step } from './runs.ts';
 import { assertSame, config, failing, observing, plan, sceneOf, table } from './scenes.ts';
 
 const atN2 = { node: 'n2' };
@@ -22,7 +22,7 @@ describe('nodes whose links carried nothing', () => {
     (...levels: Guarantee[]) =>
     (steps: Step[]) =>
       sightings(steps, { plan: { ...plan, levels } })[0]!.seen === 0;
-  const crossing = (value: Json) => [write(value), read(value, atN2)];
+  const crossing = (value: Json) => [write(value), byClient(1, read(value, atN2))];
 
   for (const level of ['convergence', 'regular', 'sequential', 'snapshot-isolation'] as const)
     table(shareUnder('monotonic-reads', level), [
@@ -40,9 +40,10 @@ describe('nodes whose links carried nothing', () => {
   ]);
   table(shareUnder(), [
     ['share a value that only another was given', true, ...crossing('a')],
-    ['share a part of such a value', true, write({ a: [7] }), read([8, 7], atN2)],
+    ['share a part of such a value', true, write({ a: [7] }), byClient(1, read([8, 7], atN2))],
+    ['do not share a value that its own client may have carried', false, write(1), read(1, atN2)],
     ['do not share a value that both were given', false, write(1, atN2), ...crossing(1)],
-    ['do not share a value of another key', false, write(1, { key: 'y' }), read(1, atN2)],
+    ['do not share a value of another key', false, write(1, { key: 'y' }), byClient(1, read(1, atN2))],
     [
       'do not share the result of a failure',
       false,

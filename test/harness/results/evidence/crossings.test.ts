@@ -1,0 +1,192 @@
+/** When a value has crossed a cut, and all that may rightly carry one across. */
+import assert from 'node:assert/strict';
+import type { JsonObject } from '../../../../harness/base/json.ts';
+import type { RunConfig } from '../../../../harness/contract/config.ts';
+import { crossingIn, separationSightings } from '../../../../harness/results/evidence/crossings.ts';
+import { cutPeriods } from '../../../../harness/results/evidence/cuts.ts';
+import type { RunFacts } from '../../../../harness/results/evidence/scene.ts';
+import { specNamed } from '../../../../harness/specs/index.ts';
+import { described } from '../../run/described.ts';
+import { byClient, call, event, fault, gapsIn, heal, read, resultsOf, write, type Step } from './runs.ts';
+import { config as anySize, sceneOf, table, unfinished } from './scenes.ts';
+
+const config = { ...anySize, nodes: 3 };
+const ordinary = described({ config });
+const [atN2, atN3] = [{ node: 'n2' }, { node: 'n3' }];
+const isolating = { groups: [['n1'], ['n2', 'n3']] };
+
+const start = (fields: JsonObject = isolating, entry = 0): Step =>
+  event('start-partition', { entry, changed: true, ...fields });
+const stop = (fields: JsonObject = {}, entry = 0): Step => event('stop-partition', { entry, ...fields });
+const readAtN2 = byClient(1, read(1, atN2));
+const crossing = [write(1), readAtN2];
+const during = (...steps: Step[]): Step[] => [start(), ...steps, stop()];
+
+/** As `n1 → n2`, or `none`. */
+function routeIn(steps: Step[], spec = 'cas-register', run: RunFacts = ordinary): string {
+  const scene = sceneOf(steps, { spec: specNamed(spec)!, run });
+  const found = crossingIn(scene, cutPeriods(scene.history, run.description.roster.all));
+  return found === undefined ? 'none' : `${found.from} → ${found.to}`;
+}
+
+describe('a value that a node returns during a partition', () => {
+  const [writing, written] = write(1).map((op) => [op]) as [Step, Step];
+  const oneWay = { from: ['n1'], to: ['n2', 'n3'] };
+  const inward = [write(1, atN2), byClient(1, read(1))];
+  const fromN2 = start({ from: ['n1'], to: ['n2'] });
+  const fromN3 = start({ from: ['n1'], to: ['n3'] }, 1);
+  table(routeIn, [
+    ['has crossed from the minority', 'n1 → n2', ...during(...crossing)],
+    ['has crossed from the majority', 'n2 → n1', ...during(...inward)],
+    ['has crossed before it was acknowledged', 'n1 → n2', ...during(writing, readAtN2, written)],
+    ['has crossed against a one-way cut', 'n1 → n2', start(oneWay), ...crossing, stop()],
+    [
+      'has crossed a cut between roles',
+      'n2 → n1',
+      start({ ...oneWay, direction: 'both' }),
+      ...inward,
+      stop(),
+    ],
+    ['has crossed two cuts that add up', 'n1 → n2', fromN2, fromN3, ...crossing, stop({}, 1), stop()],
+    ['has crossed during another fault', 'n1 → n2', ...during(fault('pause', {}, crossing.flat()))],
+    ['may come from its own side', 'none', ...during(write(1, atN3), readAtN2)],
+    ['may follow a one-way cut', 'none', start(oneWay), ...inward, stop()],
+    ['may go over a bridge', 'none', start({ groups: [['n1'], ['n2']] }), ...crossing, stop()],
+    ['may go around a ring', 'none', start({ ring: ['n1', 'n2', 'n3'] }), ...crossing, stop()],
+    ['may go once one of two cuts ends', 'none', fromN2, fromN3, write(1), stop({}, 1), readAtN2, stop()],
+    [
+      'may pass a cut that partly failed',
+      'none',
+      start({ ...isolating, problems: ['x'] }),
+      ...crossing,
+      stop(),
+    ],
+    ['may have left before the cut', 'none', writing, ...during(written, readAtN2)],
+    ['may have been written before as well', 'none', write(1), ...during(...crossing)],
+    ['may arrive after the healing', 'none', ...during(write(1), [readAtN2[0]!]), [readAtN2[1]!]],
+    ['may arrive while the links heal', 'none', start(), ...crossing, stop({ tookMs: 100 })],
+    ['may be that of another key', 'none', ...during(write(1, { key: 'y' }), readAtN2)],
+    [
+      'may have been written on both sides',
+      'none',
+      ...during(write(1), byClient(2, write(1, atN3)), readAtN2),
+    ],
+    ['may have been redirected to it', 'none', ...during(write(1, { movedTo: 'n3' }), readAtN2)],
+    ['may have been redirected from it', 'none', ...during(write(1, { ...atN2, movedTo: 'n1' }), readAtN2)],
+    [
+      'may have been read elsewhere',
+      'none',
+      ...during(write(1), byClient(1, read(1, { ...atN2, movedTo: 'n1' }))),
+    ],
+    ['may be in a write without an end', 'none', ...during(unfinished(write(1)), readAtN2)],
+    [
+      'may be what a cas expected',
+      'none',
+      ...during(write(1), byClient(2, call('cas', [1, 2], atN3)), readAtN2),
+    ],
+    ["may be in its writer's context", 'none', ...during(write(1), read(1, atN2))],
+    [
+      'may be in the context of any client that has changed sides since',
+      'none',
+      ...during(write(1), byClient(2, [...read(null, { key: 'y' }), ...read(null, atN3)]), readAtN2),
+    ],
+    [
+      'cannot be in a context from before its write',
+      'n1 → n2',
+      ...during(byClient(1, read(null)), ...crossing),
+    ],
+  ]);
+
+  it('may arrive while the end of the cut waits for a restart', () => {
+    const steps = [event('start-kill', { entry: 1 }), start(), ...crossing];
+    const restart = event('stop-kill', { entry: 1 });
+    const together = (tookMs?: number): number => {
+      const { history } = sceneOf([...steps, restart, stop(tookMs === undefined ? {} : { tookMs })]);
+      history.events.timeNs[history.length - 2] = history.events.timeNs[history.length - 1]!;
+      return cutPeriods(history, ['n1', 'n2', 'n3']).length;
+    };
+    assert.deepEqual([together(), together(1)], [0, 1]);
+  });
+
+  it('may be in a retry that the history does not show', () => {
+    const description = { ...ordinary.description, deduplicates: true };
+    const routeAfter = (retries: number): string =>
+      routeIn(during(...crossing), 'register', { ...ordinary, description, probes: { retries } });
+    assert.deepEqual([routeAfter(0), routeAfter(1)], ['n1 → n2', 'none']);
+  });
+
+  const asked = (f: string, result: Step[number]['value']): Step =>
+    byClient(1, call(f, null, { ...atN2, result }));
+  const kinds: readonly (readonly [spec: string, route: string, Step, Step])[] = [
+    ['kv', 'n1 → n2', call('put', 3), asked('get', { values: [2, 3] })],
+    ['set', 'n1 → n2', call('add', 3), asked('read', [0, 3])],
+    ['append', 'n1 → n2', call('append', 3), asked('read', [3])],
+    ['queue', 'n1 → n2', call('enqueue', 3), asked('dequeue', 3)],
+    ['log', 'n1 → n2', call('send', 3), asked('poll', [[0, 3]])],
+    ['log', 'none', call('send', 3), asked('poll', [[3, 1]])],
+    ['list-append', 'n1 → n2', call('txn', [['append', 'a', 3]]), asked('txn', [['r', 'a', [3]]])],
+    ['rw-register', 'n1 → n2', call('txn', [['w', 'a', 3]]), asked('txn', [['r', 'a', 3]])],
+    ['rw-register', 'none', call('txn', [['w', 'a', 3]]), asked('txn', [['r', 'b', 3]])],
+    ['counter', 'none', call('add', 3), asked('read', 3)],
+  ];
+  for (const [spec, route, update, seen] of kinds)
+    it(`${route === 'none' ? 'is another one' : 'has crossed'} in ${spec}: ${JSON.stringify(seen[1]!.value)}`, () =>
+      assert.equal(routeIn(during(update, seen), spec), route));
+});
+
+describe('a run in which a value crossed a cut', () => {
+  const effects = { 'link-cut': 4 };
+  const run = {
+    config: { ...config, faults: ['partition'] },
+    observed: { ordered: effects, applied: effects, linkMessages: 50 },
+  };
+  const steps = [...during(...crossing), heal, read(1)];
+  const program = (more: object): RunConfig => ({
+    ...run.config,
+    submission: { folder: '.', manifest: { name: 'x', model: 'quorum', run: ['x'], ...more } },
+  });
+
+  it('has a gap that names it, even if the partition was a default', () => {
+    for (const more of [{}, { defaultFaults: ['partition'] }]) {
+      const [gap = '', ...others] = gapsIn(steps, { ...run, ...more });
+      assert.match(
+        gap,
+        /while n1 was cut off from n2, 1 was written to x at n1, and n2 returned it.* a file/,
+      );
+      assert.deepEqual(others, []);
+    }
+    assert.equal(resultsOf(steps, run).gaps![0]!.owner, 'setup');
+  });
+
+  it('still shows a violation', () => assert.equal(resultsOf([...steps, read(null)], run).valid, false));
+
+  const { roster } = ordinary.description;
+  const claim = { guarantees: [], because: '' };
+  const maelstrom = { program: 'x', args: [], workload: 'lin-kv', topology: 'grid', claim };
+  const carriers: readonly (readonly [string, Partial<RunFacts>, ...Step[]])[] = [
+    ['a proxy', { description: { ...ordinary.description, roster: { ...roster, fronts: ['n4'] } } }],
+    ['a client adapter', { config: program({ client: 'adapter.ts' }) }],
+    [
+      "a test file's client or database",
+      { config: { ...config, system: { given: 'x', version: null, claim } } },
+    ],
+    ['a test function', { workload: { isTestFunction: true } }],
+    ["Maelstrom's services", { config: { ...config, maelstrom } }],
+    ['a new member', {}, fault('membership')],
+  ];
+  for (const [carrier, more, ...before] of carriers)
+    it(`has none if ${carrier} may have carried it`, () => {
+      const gapsOf = (all: Step[], facts: RunFacts): number =>
+        separationSightings(sceneOf(all, { run: facts })).filter(({ seen }) => seen === 0).length;
+      assert.deepEqual(
+        [gapsOf(steps, ordinary), gapsOf([...before, ...steps], { ...ordinary, ...more })],
+        [1, 0],
+      );
+    });
+
+  it('warns of a shared folder even if none did', () => {
+    const calm = [...during(write(1)), heal, read(1)];
+    const { warnings } = resultsOf(calm, { ...run, config: program({ sharedFolder: true }) });
+    assert.match(warnings.join(), /share one folder/);
+  });
+});
