@@ -35,6 +35,7 @@ type Details =
       readonly leaderHit: boolean;
       readonly isLeaderUnknown: boolean;
       readonly tookMs: number;
+      readonly mode?: string;
     })
   /** `nodes` is undefined if the entry names none, as when it hits them all. */
   | (OfEntry & { readonly kind: 'stop'; readonly nodes: readonly string[] | undefined })
@@ -117,7 +118,7 @@ function entryDetails(name: string, fields: JsonObject): Details | undefined {
   const [, kind, fault] = /^(start|stop|unavailable)-(.+)$/.exec(name) ?? [];
   if (fault === undefined) return undefined;
   const entry = numberIn(fields['entry']);
-  const { changed, leaderHit, nodes, why } = fields;
+  const { changed, leaderHit, mode, nodes, why } = fields;
   if (kind === 'start')
     return {
       kind,
@@ -127,6 +128,7 @@ function entryDetails(name: string, fields: JsonObject): Details | undefined {
       leaderHit: leaderHit === true,
       isLeaderUnknown: fields['leaderFrom'] === 'unknown',
       tookMs: numberIn(fields['tookMs']) ?? 0,
+      ...(typeof mode === 'string' && { mode }),
     };
   if (kind === 'stop')
     return { kind, fault, entry, nodes: nodes === undefined ? undefined : stringsIn(nodes) };

@@ -114,6 +114,16 @@ const since = {
   'paced-final-transactions': 4,
   /** The followers of a program get until the deadline to agree, unless it states its pace (systemDescription.ts). */
   'patient-convergence': 4,
+  /** A connection that is opened across a cut is refused, or waits until the cut heals (guests/sockets/socketNetwork.ts). */
+  'cut-handshakes': 4,
+  /** The messages that wait for a link's bandwidth set out as soon as its limit ends (simulator/network.ts). */
+  'drained-links': 4,
+  /** Lists in `from` and `to` leave no other parameter unused. `restart-all` heeds `nodes`, and a test's own fault `target`. */
+  'heeded-parameters': 4,
+  /** `slow` and `flaky` hit the leader only if they leave it no undisturbed majority (faults/clusterState.ts). */
+  'majority-hits': 4,
+  /** Python reads CLOCK_REALTIME_COARSE and CLOCK_TAI as wall clocks. */
+  'all-wall-clocks': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

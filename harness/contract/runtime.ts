@@ -25,9 +25,9 @@ export interface LinkRule {
    * - `pass`: deliver after the delay;
    * - `hold`: buffer messages, and deliver them when the link passes again;
    * - `silent`: discard messages, but reset the connections that carried them only when the rule ends;
-   * - `drop`: discard whole messages, and reset the connection that carried them;
-   * - `reset`: reset existing connections immediately, and every new one;
-   * - `refuse`: refuse new connections and reset existing ones.
+   * - `drop`: discard whole messages, reset the connection that carried them, and refuse new ones;
+   * - `reset`: reset existing connections immediately, and refuse new ones;
+   * - `refuse`: the same.
    */
   readonly mode: 'pass' | 'hold' | 'silent' | 'drop' | 'reset' | 'refuse';
   /** Added to every message. Order is preserved. */
@@ -42,6 +42,11 @@ export interface LinkRule {
   readonly bytesPerSecond: number | null;
   /** Messages that are sent after this rule has ended may arrive first, as they do on a new connection. */
   readonly isOvertaken?: true;
+}
+
+/** Whether a connection that is opened in this link's direction fails at once. */
+export function refusesConnections({ mode }: LinkRule): boolean {
+  return mode === 'drop' || mode === 'reset' || mode === 'refuse';
 }
 
 export const openLink: LinkRule = {

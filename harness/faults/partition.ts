@@ -1,7 +1,8 @@
 /**
  * Cuts the links between groups of nodes; clients still reach every node. Held messages arrive after healing, dropped
- * messages never arrive and reset their connection, and a reset fails every connection immediately. A one-way cut
- * `from` → `to` affects every message in that direction, including responses to requests from `to`.
+ * messages never arrive and reset their connection, and a reset fails every connection immediately. The last two also
+ * refuse new connections. A one-way cut `from` → `to` affects every message in that direction, including responses to
+ * requests from `to`.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';

@@ -8,6 +8,7 @@ import type { Prng } from '../base/prng.ts';
 import { fieldsOf, type Json } from '../base/json.ts';
 import type { MessageRecord, SocketDetails } from '../contract/messageRecord.ts';
 import type { Leg, Legs, NetworkLatency } from '../contract/latency.ts';
+import { applies } from '../contract/revisions.ts';
 import { type LinkRule, openLink } from '../contract/runtime.ts';
 import type { TrappedMessage } from '../contract/trap.ts';
 import { sampleUs as sampleTravelUs } from '../latency/sample.ts';
@@ -119,6 +120,8 @@ interface Link {
   unnoticed: Packet[];
   /** With limited bandwidth: the time until which earlier messages occupy the link. */
   busyUntilUs: number;
+  /** The messages that wait for that bandwidth, in order. */
+  readonly queued: Set<Packet>;
   /** When the last message of an ordered link arrives. */
   lastArrivalUs: number;
 }
@@ -136,6 +139,8 @@ export class SimNetwork {
   /** The packets that were handed to a link, whatever became of them. */
   sentCount = 0;
   trace: Trace | undefined;
+  /** See contract/revisions.ts. Default: the newest. */
+  revision: number | undefined;
   /** If set, messages travel through it, so that each can be watched, held or dropped. */
   flights: Flights | undefined;
   /** Called for each message that arrives. */
@@ -219,6 +224,7 @@ export class SimNetwork {
     const link = this.link(from, to);
     if (rule !== link.rule) this.onRule?.(from, to, rule);
     link.rule = rule;
+    if (rule.bytesPerSecond === null && link.queued.size > 0) this.drain(link);
     if (rule.mode !== 'silent')
       for (const { content } of link.unnoticed.splice(0)) this.onFault(from, to, 'dropped', content);
     if (rule.mode === 'hold') return;
@@ -257,6 +263,32 @@ export class SimNetwork {
   }
 
   private transmit(packet: Packet): void {
+    const { link } = packet;
+    if (link.rule.bytesPerSecond === null || !applies('drained-links', this.revision))
+      return this.depart(packet);
+    // A duplicate needs a place of its own.
+    const queued = { ...packet };
+    link.queued.add(queued);
+    this.scheduler.at(this.occupy(packet, link.rule.bytesPerSecond), () => {
+      if (link.queued.delete(queued)) this.depart(queued);
+    });
+  }
+
+  /** Reserves the link for a message, and returns when that will have been sent. */
+  private occupy({ link, content }: Packet, bytesPerSecond: number): number {
+    const bytes = content instanceof Opaque ? (content.payload?.bytes ?? 0) : JSON.stringify(content).length;
+    link.busyUntilUs =
+      Math.max(link.busyUntilUs, this.scheduler.nowUs) + Math.ceil((bytes * 1e6) / bytesPerSecond);
+    return link.busyUntilUs;
+  }
+
+  private drain(link: Link): void {
+    for (const packet of link.queued) this.depart(packet);
+    link.queued.clear();
+    link.busyUntilUs = 0;
+  }
+
+  private depart(packet: Packet): void {
     if (this.flights === undefined) this.scheduler.at(this.arrivalUs(packet), this.arrive, packet);
     else this.fly(this.flights, packet);
   }
@@ -297,7 +329,8 @@ export class SimNetwork {
     return false;
   }
 
-  private arrivalUs({ link, content, leg }: Packet): number {
+  private arrivalUs(packet: Packet): number {
+    const { link, leg } = packet;
     const { prng, rule, legs } = link;
     const { nowUs } = this.scheduler;
     const travelUs =
@@ -305,12 +338,8 @@ export class SimNetwork {
     let atUs = nowUs + travelUs;
     if (rule.delayMs > 0) atUs += Math.round(rule.delayMs * 1000);
     if (rule.jitterMs > 0) atUs += prng.int(0, Math.round(rule.jitterMs * 1000) + 1);
-    if (rule.bytesPerSecond !== null) {
-      const bytes =
-        content instanceof Opaque ? (content.payload?.bytes ?? 0) : JSON.stringify(content).length;
-      link.busyUntilUs = Math.max(link.busyUntilUs, nowUs) + Math.ceil((bytes * 1e6) / rule.bytesPerSecond);
-      atUs += link.busyUntilUs - nowUs;
-    }
+    if (rule.bytesPerSecond !== null && !applies('drained-links', this.revision))
+      atUs += this.occupy(packet, rule.bytesPerSecond) - nowUs;
     if (this.personality.ordered && legs === null) {
       atUs = Math.max(atUs, link.lastArrivalUs);
       if (rule.isOvertaken !== true) link.lastArrivalUs = atUs;
@@ -335,6 +364,7 @@ export class SimNetwork {
         held: [],
         unnoticed: [],
         busyUntilUs: 0,
+        queued: new Set(),
         lastArrivalUs: 0,
       };
       outgoing.set(to, link);

@@ -1,14 +1,15 @@
 /**
  * The sockets of all processes in a simulation. Traffic between two nodes crosses their link, and faults act on it as on
- * the link proxies of a real run (../../runtime/process/README.md). Traffic within a node or with a client is only delayed.
+ * the link proxies of a real run (../../runtime/process/README.md), except that a handshake can hang. Traffic within a node or with
+ * a client is only delayed.
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { Prng } from '../../base/prng.ts';
-import type { LinkRule } from '../../contract/runtime.ts';
+import { openLink, refusesConnections, type LinkRule } from '../../contract/runtime.ts';
 import { applies } from '../../contract/revisions.ts';
 import { clientHopUs } from '../../simulator/personality.ts';
-import { Opaque, SimNetwork } from '../../simulator/network.ts';
+import { SimNetwork } from '../../simulator/network.ts';
 import type { TransportParts } from '../transport.ts';
 import {
   asDestination,
@@ -19,73 +20,19 @@ import {
   type Transport,
 } from './addresses.ts';
 import { BinaryKinds } from '../../wire/binaryKinds.ts';
-import {
-  decoderOf,
-  isBinary,
-  lineOf,
-  nameOf,
-  undecoded,
-  type Decoder,
-  type Protocol,
-} from '../../wire/decoding.ts';
+import { decoderOf, isBinary, undecoded, type Protocol } from '../../wire/decoding.ts';
 import { Reassembly } from '../../wire/reassembly.ts';
 import { BinaryRecorder } from './binaryRecorder.ts';
+import { Packet, type Binding, type Connection, type Host, type SocketOwner } from './networkParts.ts';
 import { patienceUs, type ObserverClient } from './observerClient.ts';
 import { PortRules } from './portRules.ts';
 import { RetryDelays } from './retryDelays.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
 import { StreamEnd, type Segment } from './streamEnd.ts';
 
-/** One incarnation of a node, or a client. */
-export interface SocketOwner {
-  readonly node: NodeId;
-  /** Runs a step of the owner: after any pause, and never once it has ended. */
-  step(run: () => void): void;
-  onListen?(port: number): void;
-}
-
 export interface OwnedSockets extends Sockets {
   /** Closes everything, as the kernel does when a process ends. */
   closeAll(): void;
-}
-
-interface Binding<Handler> {
-  readonly handler: Handler;
-  hosts: readonly string[];
-}
-
-interface Host extends SocketOwner {
-  readonly listeners: Map<number, Binding<(stream: Stream) => StreamEvents>>;
-  readonly receivers: Map<number, Binding<(bytes: Buffer, from: SocketAddress) => void>>;
-  readonly streams: Set<StreamEnd>;
-  readonly retries: RetryDelays;
-}
-
-interface Connection {
-  readonly from: Host;
-  readonly to: NodeId;
-  readonly client: StreamEnd;
-  readonly server: StreamEnd;
-  /** The process that accepted it. */
-  acceptor: Host | undefined;
-  handshakeUs: number;
-  /** How far its first request has come. */
-  stage: 'new' | 'asked' | 'answered';
-  readonly decode: Decoder | undefined;
-  readonly reassembly: Reassembly | undefined;
-}
-
-/** Bytes on a link. */
-class Packet extends Opaque {
-  readonly onLost: (() => void) | undefined;
-
-  constructor(bytes: Buffer | null, decoded: JsonObject | null, onLost?: () => void) {
-    super(
-      bytes && { bytes: bytes.length, raw: bytes, name: () => nameOf(bytes), text: () => lineOf(bytes) },
-      decoded,
-    );
-    this.onLost = onLost;
-  }
 }
 
 /** Linux's range of ephemeral ports. */
@@ -137,6 +84,7 @@ export class SocketNetwork {
       },
     );
     this.network.trace = trace;
+    this.network.revision = personality.revision;
     this.network.onRule = (from, to, rule) => this.onRule(from, to, rule);
   }
 
@@ -195,28 +143,59 @@ export class SocketNetwork {
   private connect(from: Host, port: number, remote: SocketAddress, events: StreamEvents): Stream {
     const to = this.isAlive(from) ? this.route(from, 'tcp', remote) : undefined;
     const connection = this.createConnection(from, port, to ?? from.node, remote);
-    const { client, server } = connection;
-    client.events = events;
-    const mode =
-      to !== undefined && this.hasLink(from.node, to) ? this.network.ruleOf(from.node, to).mode : 'pass';
-    // Across a link that holds or drops traffic, a dead peer looks the same as a live one.
-    const isRefused = mode === 'refuse' || (mode === 'pass' && this.listenerOf(connection) === undefined);
-    if (to !== undefined && (isRefused || mode === 'reset'))
-      this.traceFailure(connection, isRefused ? 'refused' : 'reset');
-    if (isRefused || mode === 'reset' || mode === 'drop') this.countFailure(connection);
-    if (to === undefined || isRefused) {
-      const code = to === undefined ? 'ENETUNREACH' : 'ECONNREFUSED';
-      client.fail(code);
-      return client;
-    }
-    client.tell(() => events.connected?.());
-    if (mode === 'pass') this.accept(connection);
-    else if (mode === 'reset') this.abort(connection);
+    connection.client.events = events;
+    if (to !== undefined) this.shakeHands(connection);
     else {
-      server.onOpen = () => this.accept(connection);
-      client.send('open');
+      if (this.listenerOf(connection) === undefined) this.countFailure(connection);
+      connection.client.fail('ENETUNREACH');
     }
-    return client;
+    return connection.client;
+  }
+
+  /**
+   * Only the link in the direction of the connection decides. A one-way cut of the other direction is there to lose the
+   * responses to requests that arrive, also for a program that opens a connection for each.
+   */
+  private shakeHands(connection: Connection): void {
+    const { from, to, client, unsent } = connection;
+    const rule = this.hasLink(from.node, to) ? this.network.ruleOf(from.node, to) : openLink;
+    if (rule.mode === 'pass' && this.listenerOf(connection) !== undefined) {
+      connection.unsent = undefined;
+      client.tell(() => client.events?.connected?.());
+      this.accept(connection);
+      for (const send of unsent ?? []) send();
+    } else if (rule.mode === 'pass' || rule.mode === 'refuse') this.refuse(connection);
+    else if (this.admitsHandshake(rule)) this.openAcrossCut(connection, rule);
+    else if (refusesConnections(rule)) this.refuse(connection);
+    else if (unsent === undefined) {
+      connection.unsent = [];
+      this.traceFailure(connection, 'unanswered');
+    }
+  }
+
+  private refuse(connection: Connection): void {
+    this.traceFailure(connection, 'refused');
+    this.countFailure(connection);
+    connection.client.fail('ECONNREFUSED');
+  }
+
+  /** A directed test holds a link so that requests arrive after their senders have given up, as on real processes. */
+  private admitsHandshake({ mode }: LinkRule): boolean {
+    const { config, personality } = this.parts;
+    return (mode === 'hold' && config.test !== undefined) || !applies('cut-handshakes', personality.revision);
+  }
+
+  /** The handshake succeeds, and the cut shows only afterwards. */
+  private openAcrossCut(connection: Connection, rule: LinkRule): void {
+    const { client, server } = connection;
+    if (refusesConnections(rule)) this.countFailure(connection);
+    client.tell(() => client.events?.connected?.());
+    if (rule.mode === 'reset') {
+      this.traceFailure(connection, 'reset');
+      return this.abort(connection);
+    }
+    server.onOpen = () => this.accept(connection);
+    client.send('open');
   }
 
   private countFailure(connection: Connection): void {
@@ -229,7 +208,7 @@ export class SocketNetwork {
   }
 
   /** Nothing is sent on such a connection, so a diagram would not show that the node tried. */
-  private traceFailure({ from, to }: Connection, how: 'refused' | 'reset'): void {
+  private traceFailure({ from, to }: Connection, how: 'refused' | 'reset' | 'unanswered'): void {
     const { trace, simulation } = this.parts;
     if (trace === undefined || !this.hasLink(from.node, to)) return;
     const message = { type: `connection ${how}` };
@@ -271,6 +250,7 @@ export class SocketNetwork {
       server,
       acceptor: undefined,
       handshakeUs: localUs,
+      unsent: undefined,
       stage: 'new',
       decode,
       reassembly,
@@ -331,7 +311,8 @@ export class SocketNetwork {
   }
 
   private carry(connection: Connection, sender: 'client' | 'server', segment: Segment, number: number): void {
-    const { from, to, client, server, decode, reassembly } = connection;
+    const { from, to, client, server, unsent, decode, reassembly } = connection;
+    if (unsent !== undefined) return void unsent.push(() => this.carry(connection, sender, segment, number));
     const [source, target, receiver] =
       sender === 'client' ? [from.node, to, server] : [to, from.node, client];
     if (sender === 'server' && segment === 'end' && connection.acceptor !== undefined)
@@ -414,12 +395,19 @@ export class SocketNetwork {
     else simulation.scheduler.after(clientHopUs(personality, this.clientPrng), arrive);
   }
 
-  /** These modes also reset idle connections. On the response side they only lose what is sent. */
+  /** Two modes also reset idle connections. On the response side they only lose what is sent. */
   private onRule(from: NodeId, to: NodeId, { mode }: LinkRule): void {
-    if (mode !== 'reset' && mode !== 'refuse') return;
-    for (const connection of this.linked)
-      if (connection.from.node === from && connection.to === to) this.abort(connection);
+    for (const connection of this.linked) {
+      if (connection.from.node !== from || connection.to !== to) continue;
+      if (connection.unsent !== undefined) this.parts.simulation.scheduler.after(0, this.retry, connection);
+      else if (mode === 'reset' || mode === 'refuse') this.abort(connection);
+    }
   }
+
+  /** The peer never learns of an attempt that was given up. */
+  private readonly retry = (connection: Connection): void => {
+    if (connection.unsent !== undefined && this.linked.has(connection)) this.shakeHands(connection);
+  };
 
   private get decodes(): boolean {
     return this.parts.trace !== undefined || this.network.traps !== undefined;

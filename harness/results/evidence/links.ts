@@ -80,10 +80,14 @@ export function linkWarnings(
   const isAffected = Object.entries(run.linkCounts).some(
     ([name, count]) => name !== 'messages-passed' && count > 0,
   );
+  // The kernel refuses connections for a link, which therefore cannot count them.
+  const mayHaveRefused = events.some(
+    (event) => event.kind === 'start' && (event.mode === 'drop' || event.mode === 'reset'),
+  );
   if (faults.length === 0) return [];
   const named = { faults: faults.join(', ') };
   return [
-    ...(isAffected ? [] : [message('links-unaffected', named)]),
+    ...(isAffected || mayHaveRefused ? [] : [message('links-unaffected', named)]),
     ...(mayBypassLinks === true ? [message('only-given-addresses', named)] : []),
   ];
 }

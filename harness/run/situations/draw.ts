@@ -5,6 +5,7 @@ import type { SituationName } from '../../contract/situation.ts';
 import { faultOf } from '../../faults/index.ts';
 import { faultyPhase, type ScheduleOptions } from '../../faults/schedule.ts';
 import { situations } from './index.ts';
+import { cut } from './means.ts';
 import type { Traits } from './situation.ts';
 
 /** A situation that the run can bring about, and the faults that it would use. */
@@ -64,11 +65,18 @@ function newKindsFirst(cards: readonly Card[]): Card[] {
   const first: Card[] = [];
   const later: Card[] = [];
   for (const card of cards) {
-    if (card.faults.every((fault) => seen.has(fault))) later.push(card);
+    const kinds = kindsOf(card);
+    if (kinds.every((kind) => seen.has(kind))) later.push(card);
     else first.push(card);
-    for (const fault of card.faults) seen.add(fault);
+    for (const kind of kinds) seen.add(kind);
   }
   return [...first, ...later];
+}
+
+/** A cut that refuses connections is a kind of its own, because real links that hold messages let a handshake through. */
+function kindsOf({ name, faults }: Card): readonly string[] {
+  const { needs, modes = [] } = situations[name];
+  return needs.includes(cut) && modes.includes('reset') ? [...faults, 'refusing cut'] : faults;
 }
 
 /** The script chooses the nodes, and scales delays to the system's pace. */

@@ -107,6 +107,7 @@ export class Switchboard {
         if (what !== 'duplicated') this.journal?.note(what, envelope as Envelope);
       },
     );
+    this.network.revision = parts.revision;
     this.services = new Map(Object.entries(services).map(([name, make]) => [name, make(prng.fork(name))]));
   }
 

@@ -26,7 +26,7 @@ export interface LinkTraffic {
   readonly delayed: number;
   /** Messages delivered twice. */
   readonly duplicated: number;
-  /** Connections that the link reset or refused. */
+  /** Connections that the link reset. The kernel refuses new ones unseen. */
   readonly reset: number;
 }
 
@@ -143,7 +143,7 @@ export function hidesPeer(outbound: LinkRule, back: LinkRule): boolean {
   return outbound.mode !== 'pass' || back.mode !== 'pass';
 }
 
-/** Whether this rule prevents connections from being opened at all. */
+/** Whether this rule resets connections even if they are idle. */
 export function closesConnections(rule: LinkRule): boolean {
   return rule.mode === 'reset' || rule.mode === 'refuse';
 }

@@ -83,22 +83,18 @@ export class LinkConnection {
     client.once('data', () => clearTimeout(this.silenceTimer));
   }
 
-  /** Closes both sides. With `byReset`, the dialling node sees a reset rather than an orderly close. */
+  /** Closes both sides. With `byReset`, both nodes see a reset, so that neither takes half a message for a whole one. */
   close(byReset: boolean): void {
-    this.closeResetting(byReset ? this.client : undefined);
-  }
-
-  private closeResetting(side: Socket | undefined): void {
     if (this.isClosed) return;
     this.isClosed = true;
     clearTimeout(this.silenceTimer);
     this.requests.close();
     this.responses.close();
     const { client, upstream } = this;
-    if (side === client) reset(client);
+    if (byReset) reset(client);
     else client.destroy();
     // Flush the data that was delivered before the connection broke.
-    if (side === upstream && upstream?.writable) upstream.write(noBytes, () => reset(upstream));
+    if (byReset && upstream?.writable) upstream.write(noBytes, () => reset(upstream));
     else upstream?.destroySoon();
     this.context.outbound.capture?.closed(this.captured);
     this.context.onClosed(this);
@@ -170,7 +166,7 @@ export class LinkConnection {
         else this.upstream.end();
         return true;
       case 'break':
-        this.closeResetting(this.upstream);
+        this.close(true);
         return true;
     }
   }

@@ -1,7 +1,8 @@
 /** The TCP proxy for one ordered pair of nodes. Node i reaches node j only through this port. */
 import { connect, createServer, type Server, type Socket, type TcpNetConnectOpts } from 'node:net';
+import { refusesConnections } from '../../../contract/runtime.ts';
 import { listenOnFreePort, listenOnPort, releasePort } from '../freePort.ts';
-import { closesConnections, hidesPeer, type DirectedLink, type RuleWatcher } from './link.ts';
+import { hidesPeer, type DirectedLink, type RuleWatcher } from './link.ts';
 import { LinkConnection, type ConnectionContext } from './linkConnection.ts';
 import type { FrameItem } from './messageStream.ts';
 import type { Route } from './route.ts';
@@ -60,14 +61,14 @@ export class LinkProxy implements RuleWatcher {
     this.parts.back.unwatch(this);
     this.server.close();
     releasePort(this.listenPort);
-    for (const connection of [...this.connections]) connection.close(true);
+    for (const connection of [...this.connections]) connection.close(false);
     for (const socket of this.detached) socket.destroy();
   }
 
   private async settle(): Promise<void> {
     const { outbound, back, isTargetUp, route } = this.parts;
     const shouldListen =
-      outbound.rule.mode !== 'refuse' && (isTargetUp() || hidesPeer(outbound.rule, back.rule));
+      !refusesConnections(outbound.rule) && (isTargetUp() || hidesPeer(outbound.rule, back.rule));
     if (this.isClosed || shouldListen === this.server.listening) return;
     if (!shouldListen) {
       this.server.close();
@@ -83,15 +84,6 @@ export class LinkProxy implements RuleWatcher {
   }
 
   private accept(socket: Socket): void {
-    if (closesConnections(this.outbound.rule)) {
-      const { traffic, capture, from, to } = this.outbound;
-      traffic.reset += 1;
-      // Nothing is sent on such a connection, so the log would not show that the node tried.
-      capture?.note('dropped', capture.sentJson(from, to, { type: 'connection reset' }));
-      socket.on('error', () => socket.destroy());
-      socket.resetAndDestroy();
-      return;
-    }
     const { outbound, back, intercept, route, onDialled } = this.parts;
     const target = route.targetOf(socket);
     onDialled();

@@ -51,8 +51,63 @@ describe('a virtual stream', () => {
     assert.deepEqual(heard.client, []);
     rule(n1, n2, {});
     settle();
-    assert.deepEqual(heard.client, ['<ECONNRESET>']);
+    assert.deepEqual(heard.client, ['<ECONNREFUSED>']);
   });
+
+  for (const mode of ['drop', 'reset'] as const)
+    it(`is refused across a cut in the mode ${mode}`, () => {
+      const { connect, connections, heard, rule, settle } = world();
+      rule(n1, n2, { mode });
+      connect();
+      settle();
+      assert.deepEqual([connections(), heard], [0, { client: ['<ECONNREFUSED>'], server: [] }]);
+    });
+
+  for (const mode of ['hold', 'silent'] as const)
+    it(`opens only once a cut in the mode ${mode} heals, and never if it was given up`, () => {
+      const { accepted, connect, connections, heard, rule, settle } = world();
+      rule(n1, n2, { mode });
+      connect().write(Buffer.from('patient'));
+      const impatient = connect();
+      settle();
+      impatient.close();
+      assert.deepEqual([connections(), heard], [0, { client: [], server: [] }]);
+      rule(n1, n2, {});
+      settle();
+      assert.deepEqual([connections(), accepted.length, heard], [1, 1, { client: [], server: ['patient'] }]);
+    });
+
+  it('is refused if the cut that it waits for starts to refuse', () => {
+    const { connect, heard, rule, settle } = world();
+    rule(n1, n2, { mode: 'hold' });
+    connect();
+    rule(n1, n2, { mode: 'reset' });
+    settle();
+    assert.deepEqual(heard.client, ['<ECONNREFUSED>']);
+  });
+
+  it('carries a request against a one-way cut, which loses the response', () => {
+    const { accepted, connect, heard, rule, settle } = world();
+    rule(n2, n1, { mode: 'drop' });
+    connect().write(Buffer.from('request'));
+    settle();
+    accepted[0]?.write(Buffer.from('response'));
+    settle();
+    assert.deepEqual(heard, { client: ['<ECONNRESET>'], server: ['request', '<ECONNRESET>'] });
+  });
+
+  for (const run of [{ revision: 3 }, { test: 'late-write' }])
+    it(`delivers a held request whose sender gave up, with ${JSON.stringify(run)}`, () => {
+      const { connect, connections, heard, rule, settle } = world(1, {}, undefined, run);
+      rule(n1, n2, { mode: 'hold' });
+      const stream = connect();
+      settle();
+      stream.write(Buffer.from('late'));
+      stream.close();
+      rule(n1, n2, {});
+      settle();
+      assert.deepEqual([connections(), heard.server], [1, ['late', '<end>']]);
+    });
 
   it('is reset while idle by a reset of its own direction only', () => {
     const { connect, heard, rule, settle } = world();

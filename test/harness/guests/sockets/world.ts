@@ -21,6 +21,8 @@ interface World {
   readonly two: ReturnType<SocketNetwork['open']>;
   readonly heard: Record<'client' | 'server', string[]>;
   readonly accepted: readonly Stream[];
+  /** How many of n1's handshakes have succeeded. */
+  readonly connections: () => number;
   readonly scheduler: Scheduler;
   readonly trace: Trace;
   readonly network: SimNetwork;
@@ -34,15 +36,18 @@ export function world(
   seed = 1,
   conditions: Partial<NetworkConditions> = {},
   trace: Trace = new Trace(),
+  run: { readonly revision?: number; readonly test?: string } = {},
 ): World {
   const scheduler = new Scheduler();
   const latency = { minUs: 100, meanUs: 5000, tailRatio: 0 };
   const personality = {
     ...quietPersonality,
+    revision: run.revision,
     network: { ...quietPersonality.network, latency, ordered: false, ...conditions },
   };
   const parts = {
     simulation: { scheduler, hash: new TraceHash() },
+    config: { test: run.test },
     personality,
     prng: createPrng(seed),
     trace,
@@ -58,7 +63,9 @@ export function world(
   const [one, two] = [open(n1), open(n2)];
   const heard = { client: [] as string[], server: [] as string[] };
   const accepted: Stream[] = [];
+  let connections = 0;
   const into = (log: string[]): StreamEvents => ({
+    connected: () => connections++,
     data: (bytes) => log.push(bytes.toString()),
     end: () => log.push('<end>'),
     error: (code) => log.push(`<${code}>`),
@@ -67,6 +74,7 @@ export function world(
   return {
     ...{ one, two, heard, accepted, scheduler, trace },
     network: sockets.network,
+    connections: () => connections,
     connect: (to = server) => one.connect(to, into(heard.client)),
     settle: () => scheduler.runUntil(scheduler.nowUs + 10e6),
     rule: (from: typeof n1, to: typeof n1, rule: Partial<LinkRule>) =>

@@ -33,6 +33,22 @@ describe('the plan of a default run', () => {
     assert.equal(orders.size, 10);
   });
 
+  it('has a cut that refuses connections before any kind of fault comes again', async () => {
+    for (let seed = 1; seed <= 10; seed++) {
+      const faults = 'partition,kill,pause';
+      assert.ok(
+        namesIn(await plan({ seed, faults }))
+          .slice(0, 4)
+          .includes('leaders-in-succession'),
+      );
+      assert.ok(
+        namesIn(await plan({ seed, faults, model: 'quorum' }))
+          .slice(0, 4)
+          .includes('crash-while-cut-off'),
+      );
+    }
+  });
+
   it('does not depend on the planted bug', async () => {
     assert.deepEqual((await plan({ bug: 'votes-twice' })).config.schedule, (await plan()).config.schedule);
   });

@@ -117,32 +117,24 @@ describe('links', () => {
     assert.ok(bench.traffic(a).dropped >= 1);
   });
 
-  it('reset existing and new connections at once', async () => {
-    const client = bench.client();
-    client.post('before');
-    await eventually('the first response', () => client.answers().length === 1);
-    await bench.rule(a, { mode: 'reset' });
-    await eventually('the reset', () => client.state === 'ECONNRESET');
-    const later = bench.client();
-    later.post('later');
-    await eventually('its reset', () => later.state === 'ECONNRESET');
-    assert.deepEqual(bench.server.requests, ['before']);
-  });
-
-  it('refuse: reset the old connections, refuse new ones, and accept again on the same port', async () => {
-    const client = bench.client();
-    client.post('before');
-    await eventually('the first response', () => client.answers().length === 1);
-    await bench.rule(a, { mode: 'refuse' });
-    await eventually('the reset', () => client.state === 'ECONNRESET');
-    const refused = bench.client();
-    await eventually('the refusal', () => refused.state === 'ECONNREFUSED');
-    await bench.rule(a, openLink);
-    const healed = bench.client();
-    healed.post('after');
-    await eventually('the response', () => healed.answers().length === 1);
-    assert.deepEqual(bench.server.requests, ['before', 'after']);
-  });
+  for (const mode of ['drop', 'reset', 'refuse'] as const)
+    it(`${mode}: reset both ends of an old connection, refuse new ones, and accept again on the same port`, async () => {
+      const client = bench.client();
+      client.post('before');
+      await eventually('the first response', () => client.answers().length === 1);
+      const [receiver] = bench.server.sockets;
+      await bench.rule(a, { mode });
+      if (mode === 'drop') client.post('lost');
+      await eventually('the reset', () => client.state === 'ECONNRESET' && receiver!.destroyed);
+      assert.match(String(receiver!.errored), /ECONNRESET/);
+      const refused = bench.client();
+      await eventually('the refusal', () => refused.state === 'ECONNREFUSED');
+      await bench.rule(a, openLink);
+      const healed = bench.client();
+      healed.post('after');
+      await eventually('the response', () => healed.answers().length === 1);
+      assert.deepEqual(bench.server.requests, ['before', 'after']);
+    });
 
   it('keep the port open when refuse is set and lifted at once', async () => {
     await Promise.all([bench.rule(a, { mode: 'refuse' }), bench.rule(a, openLink)]);
