@@ -5,6 +5,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { DownMode, FaultEffect } from './fault.ts';
+import { applies } from '../contract/revisions.ts';
 import { openLink, type ClusterAction, type LinkRule } from '../contract/runtime.ts';
 
 export interface ClusterState {
@@ -222,19 +223,24 @@ function linkActions(
 }
 
 /**
- * Whether an effect hits the leader: it is removed, down, paused or skewed, lacks two-way links to a majority, or has
- * degraded links.
+ * Whether an effect hits the leader: it is removed, down, paused or skewed, or lacks undisturbed two-way links to a
+ * majority.
  */
-export function hitsLeader(effect: FaultEffect, nodes: readonly NodeId[], leader: NodeId | null): boolean {
+export function hitsLeader(
+  effect: FaultEffect,
+  nodes: readonly NodeId[],
+  leader: NodeId | null,
+  revision?: number,
+): boolean {
   if (leader === null) return false;
   if (effect.members?.leaves === leader) return true;
   if (nodesHitBy(effect).includes(leader)) return true;
   const { links = [] } = effect;
   const leaderLinks = links.filter(({ from, to }) => from === leader || to === leader);
-  if (!links.some(isCut)) return leaderLinks.length > 0;
-  const unreachable = new Set(leaderLinks.filter(isCut).flatMap(({ from, to }) => [from, to]));
-  unreachable.delete(leader);
-  return nodes.filter((node) => !unreachable.has(node)).length <= nodes.length / 2;
+  if (!links.some(isCut) && !applies('majority-hits', revision)) return leaderLinks.length > 0;
+  const disturbed = new Set(leaderLinks.flatMap(({ from, to }) => [from, to]));
+  disturbed.delete(leader);
+  return nodes.filter((node) => !disturbed.has(node)).length <= nodes.length / 2;
 }
 
 /** The nodes on whose processes an effect acts. */

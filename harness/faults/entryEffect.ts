@@ -4,6 +4,7 @@ import { createPrng, type Prng } from '../base/prng.ts';
 import type { Roles } from '../contract/roster.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type ClusterView, type Fault, type FaultEffect, type Unavailable } from './fault.ts';
+import { faults } from './index.ts';
 import { MembershipTracker } from './membershipTracker.ts';
 import { namesLinks, withinRole } from './roles.ts';
 import { isOfSituation, placeOf } from './situationEntries.ts';
@@ -76,10 +77,15 @@ export function entryProblem(
   nodes: readonly NodeId[],
   roles: Roles,
 ): string | null {
-  // A default must not stand in for a misspelled parameter.
+  // A default must not stand in for a misspelled parameter. Without one, a name that no fault has may be a note.
   const usesDefault = Object.keys(defaultsOf(fault, params)).some((name) => !(name in params));
-  const [unknown] = unknownParameters(fault, params, nodes).filter((name) => !internal.includes(name));
-  if (usesDefault && unknown !== undefined) return unknownParameterProblem(fault, unknown, nodes);
+  const ofAnyFault = faults.flatMap((one) => parametersOf(one, nodes)).map((name) => name.toLowerCase());
+  const unknown = unknownParameters(fault, params, nodes).find(
+    (name) => !internal.includes(name) && (usesDefault || ofAnyFault.includes(name.toLowerCase())),
+  );
+  if (unknown !== undefined) return unknownParameterProblem(fault, unknown, nodes);
+  const rivals = rivalAims(params);
+  if (rivals !== undefined) return `${fault.name} cannot obey both ${rivals}. Remove one of them`;
   try {
     if (isOfSituation({ params })) placeOf(params);
     // Assume the initial membership: later changes are known only at run time.
@@ -92,6 +98,17 @@ export function entryProblem(
     if (error instanceof MalformedEntry) return error.message;
     throw error;
   }
+}
+
+/** Two parameters that choose the nodes in different ways. `nodes` is no rival of `target` or `shape`, since it replaces them. */
+function rivalAims(params: Params): string | undefined {
+  const { nodes, shape, target, mode } = params;
+  const end = ['from', 'to', 'between'].find((name) => name in params);
+  if (end !== undefined && (nodes ?? shape) !== undefined)
+    return `"${end}" and "${nodes ? 'nodes' : 'shape'}"`;
+  if (nodes !== undefined) return mode === 'add' ? '"nodes" and the mode "add"' : undefined;
+  if (shape === undefined || target === undefined) return undefined;
+  return target === (shape === 'isolate-leader' ? 'leader' : shape) ? undefined : '"shape" and "target"';
 }
 
 export function unknownParameterProblem(fault: Fault, name: string, nodes: readonly NodeId[]): string {

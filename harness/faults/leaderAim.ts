@@ -3,7 +3,7 @@ import type { NodeId } from '../base/ids.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { LeaderSource } from '../contract/faultEvent.ts';
 import { hitsLeader } from './clusterState.ts';
-import type { FaultEffect } from './fault.ts';
+import type { ClusterView, FaultEffect } from './fault.ts';
 
 /** What is known about the leader, and whom to tell when a fault may change that. */
 export interface LeaderKnowledge {
@@ -19,13 +19,12 @@ export interface LeaderKnowledge {
  */
 export function aimedEffect(
   effect: FaultEffect,
-  nodes: readonly NodeId[],
-  target: NodeId | null,
+  { nodes, leader: target, revision }: ClusterView,
   knowledge: LeaderKnowledge | undefined,
 ): { readonly effect: FaultEffect; readonly fields: JsonObject } {
   const leader = target === null || knowledge === undefined ? target : knowledge.leader;
   const leaderFrom = knowledge?.source ?? 'state';
-  const leaderHit = hitsLeader(effect, nodes, leader);
+  const leaderHit = hitsLeader(effect, nodes, leader, revision);
   const fields = leaderFrom === 'state' ? { leader, leaderHit } : { leader, leaderHit, leaderFrom };
   if (leaderHit) knowledge?.onLeaderHit();
   if (effect.resolved['target'] !== 'leader' || leader === target) return { effect, fields };

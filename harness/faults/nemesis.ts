@@ -54,6 +54,7 @@ export interface NemesisOptions {
   readonly hooked?: readonly NodeId[] | undefined;
   /** Given if the `leader` that the methods receive may be a guess. */
   readonly knowledge?: LeaderKnowledge;
+  readonly revision?: number | undefined;
 }
 
 interface PendingEvent extends NemesisEvent {
@@ -78,6 +79,7 @@ export class Nemesis {
   private existingNodes: readonly NodeId[];
   private readonly roles: Roles | undefined;
   private readonly knowledge: LeaderKnowledge | undefined;
+  private readonly revision: number | undefined;
   private readonly tracker: MembershipTracker;
   private hasGivenUp = false;
   /** Entries that have not started, in reverse order of time. */
@@ -119,6 +121,7 @@ export class Nemesis {
     this.roles = options.roles;
     this.nextId = options.firstFreeId ?? 0;
     this.knowledge = options.knowledge;
+    this.revision = options.revision;
     this.tracker = new MembershipTracker(options.nodes, options.changesMembers !== true, options.hooked);
     this.waiting = options.schedule.toSorted((a, b) => a.atMs - b.atMs || a.id - b.id).reverse();
     for (const entry of this.waiting) faultOf(entry);
@@ -362,8 +365,8 @@ export class Nemesis {
 
   private startEntry(entry: ScheduleEntry, nowMs: number, leader: NodeId | null): 'done' | 'wait' {
     const { view: membership } = this.tracker;
-    const nodes = this.members;
-    const view = { nodes, leader, roles: this.roles, ...(membership && { membership }) };
+    const { members: nodes, roles, revision } = this;
+    const view = { nodes, leader, roles, revision, ...(membership && { membership }) };
     const effect = effectOf(faultOf(entry), entry.params, view, createPrng(entry.seed));
     if ('unavailable' in effect) {
       if (effect.isTransient === true && nowMs < entry.atMs + targetWaitMs) return 'wait';
@@ -380,7 +383,7 @@ export class Nemesis {
     // Whole milliseconds round-trip through nanoseconds exactly. With a fraction, the timer could fire slightly early
     // forever.
     const endMs = Math.round(nowMs + entry.durationMs);
-    const aimed = aimedEffect(effect, nodes, leader, this.knowledge);
+    const aimed = aimedEffect(effect, view, this.knowledge);
     this.actives.push({ entry, effect: aimed.effect, startMs: Math.floor(nowMs), endMs });
     const { members } = effect;
     if (members !== undefined) this.tracker.start(entry.id, members);

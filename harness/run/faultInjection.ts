@@ -110,6 +110,7 @@ export class FaultInjection implements DirectedFaults {
     const nemesis = new Nemesis({
       nodes,
       knowledge: this.leaderWatch,
+      revision: options.revision,
       roles,
       schedule: timed,
       firstFreeId: schedule.reduce((free, { id }) => Math.max(free, id + 1), 0),

@@ -151,9 +151,10 @@ describe('a hit on the leader', () => {
     assert.equal(hitsLeader(cut([n1, n2]), three, n1), false);
     assert.equal(hitsLeader(cut([n1, n2], [n3, n1]), three, n1), true);
     assert.equal(hitsLeader(cut([n1, n2], [n1, n3]), nodes.slice(0, 4), n1), true, 'half is not a majority');
-    const slow: FaultEffect = { links: [{ from: n2, to: n1, rule: { delayMs: 9 } }], resolved: {} };
-    assert.equal(hitsLeader(slow, nodes, n1), true);
-    assert.equal(hitsLeader(slow, nodes, n3), false);
+    const links = [n2, n3].map((from) => ({ from, to: n1, rule: { delayMs: 9 } }));
+    assert.equal(hitsLeader({ links, resolved: {} }, three, n1), true);
+    assert.equal(hitsLeader({ links, resolved: {} }, three, n3), false, 'it has a majority with n2');
+    assert.equal(hitsLeader({ links, resolved: {} }, three, n3, 3), true, 'as revision 3 recorded it');
   });
 
   it('includes a leader that is removed', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { unionOf } from '../../../harness/faults/clusterState.ts';
 import { drifted, nextDriftMs } from '../../../harness/faults/clock.ts';
+import { customFault } from '../../../harness/faults/custom.ts';
 import { MalformedEntry } from '../../../harness/faults/fault.ts';
 import { faultNamed, faults, faultsDefault } from '../../../harness/faults/index.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
@@ -10,6 +11,20 @@ import { cluster, fault, effectOf, islands } from './effects.ts';
 import { byText } from '../../../harness/base/byText.ts';
 
 describe('a fault in a hand-written schedule', () => {
+  it('restarts only the nodes that `restart-all` names', () => {
+    const { down } = effectOf('restart-all', { nodes: ['n2'], by: 'stop' }, cluster(3));
+    assert.deepEqual(down, [{ node: 'n2', by: 'stop' }]);
+  });
+
+  it("aims a test's own fault at its target", () => {
+    const nodesAt = (target: string): unknown => {
+      const effect = customFault('own').effect({ target }, cluster(3, 2), createPrng(1));
+      return 'resolved' in effect && effect.resolved['nodes'];
+    };
+    assert.deepEqual(nodesAt('leader'), ['n2']);
+    assert.deepEqual(nodesAt('all'), ['n1', 'n2', 'n3']);
+  });
+
   it('targets the nodes that it names, in cluster order', () => {
     const { down, resolved } = effectOf('kill', { nodes: ['n3', 'n1'] }, cluster(5));
     assert.deepEqual(
@@ -173,6 +188,15 @@ describe('slow and flaky', () => {
     assert(effect.links.every(({ from, to }) => from === 'n2' || to === 'n2'));
     assert(effect.links.every(({ rule }) => rule.delayMs === 20 && rule.jitterMs === 10));
     assert.deepEqual(effect.resolved, { target: 'leader', nodes: ['n2'], delayMs: 20, jitterMs: 10 });
+  });
+
+  it('keep every parameter with lists in `from` and `to`, from revision 4 on', () => {
+    const rates = { delayMs: 1, jitterMs: 300, bytesPerSecond: 500 };
+    const params = { from: ['n1'], to: ['n2', 'n3'], target: 'one', ...rates };
+    const rulesIn = (revision: number) =>
+      effectOf('slow', params, { ...cluster(3), revision }).links?.map(({ rule }) => rule);
+    assert.deepEqual(rulesIn(4), [{ ...rates, isOvertaken: true }]);
+    assert.deepEqual(rulesIn(3), Array(2).fill({ delayMs: 1, isOvertaken: true }));
   });
 
   it('only some slow links have limited bandwidth', () => {
