@@ -17,7 +17,7 @@ import type { WireOutcome } from '../../contract/runtime.ts';
 import type { RaftState } from '../../contract/trace.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
 import { nodeNamed, RouteHint } from './routeHint.ts';
-import { Succession } from './succession.ts';
+import { Succession, type Claim } from './succession.ts';
 import { Writers } from './writers.ts';
 
 /**
@@ -107,6 +107,16 @@ export class LeaderWatch {
   /** Null if the leader is unknown. */
   get leader(): NodeId | null {
     return this.believed ?? this.writers.sole;
+  }
+
+  /**
+   * The leader, with a number that rises at each takeover. If roles have no terms, `leader` alternates for as long as a deposed
+   * leader keeps its role, so the newer claim counts.
+   */
+  get latestClaim(): Claim {
+    const lacksTerms = this.hasRoles && this.statedTerm === null && this.believed !== null;
+    if (lacksTerms && !this.byStatus.isDisputed) return this.byStatus.latestClaim;
+    return { leader: this.leader, number: this.changes };
   }
 
   get observed(): LeaderObservations {

@@ -52,8 +52,7 @@ export class SituationPlayer {
 
   /** Takes every step that is possible now. Returns when to call again if nothing happens earlier. */
   advance(): number | null {
-    const { leaderWatch } = this.run.faults;
-    this.record?.onLeader(leaderWatch.leader, leaderWatch.changes);
+    this.record?.onLeader(this.run.faults.leaderWatch.latestClaim);
     return this.script.next().value?.untilNs ?? null;
   }
 
@@ -136,8 +135,7 @@ export class SituationPlayer {
       isWrite: writesIn([], workload),
       knowsReads: (specOfWorkload(workload)?.observers.length ?? 0) > 0,
       scheduled: new Set(config.schedule.map(({ id }) => id)),
-      leader: this.run.faults.leaderWatch.leader,
-      changes: this.run.faults.leaderWatch.changes,
+      claim: this.run.faults.leaderWatch.latestClaim,
     });
   }
 

@@ -5,6 +5,7 @@ import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import type { SituationName, Takeover, TurnOutcome } from '../../contract/situation.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { hasWritten, type IsWrite } from '../../generator/writes.ts';
+import type { Claim } from '../leader/succession.ts';
 
 export interface TurnRecordOptions {
   readonly name: SituationName;
@@ -14,10 +15,8 @@ export interface TurnRecordOptions {
   readonly knowsReads: boolean;
   /** The ids of the schedule's entries. Timed faults have them, and those that a script starts do not. */
   readonly scheduled: ReadonlySet<number>;
-  /** Null if it is unknown. */
-  readonly leader: NodeId | null;
-  /** The run's count of leader changes so far. */
-  readonly changes: number;
+  /** Who leads as the turn begins. */
+  readonly claim: Claim;
 }
 
 export class TurnRecord {
@@ -39,7 +38,7 @@ export class TurnRecord {
   constructor(options: TurnRecordOptions) {
     this.options = options;
     this.startNs = options.clock.nowNs;
-    this.leader = options.leader;
+    this.leader = options.claim.leader;
   }
 
   /** Receives each event of the history. */
@@ -59,13 +58,13 @@ export class TurnRecord {
   }
 
   /**
-   * `changes` is the run's count of leader changes. A deposed leader may go on claiming its role, so another name is a
-   * takeover only if that count confirms it. The first leader that becomes known need not be a new one.
+   * A deposed leader may go on claiming its role, so another name is a takeover only if the claim's number confirms it.
+   * The first leader that becomes known need not be a new one.
    */
-  onLeader(leader: NodeId | null, changes: number): void {
+  onLeader({ leader, number }: Claim): void {
     if (leader === null || leader === this.leader) return;
     if (this.leader !== null) {
-      if (changes - this.options.changes <= this.takeovers.length) return;
+      if (number - this.options.claim.number <= this.takeovers.length) return;
       const atMs = Math.round((this.options.clock.nowNs - this.startNs) / 1e6);
       this.takeovers.push({ node: leader, atMs });
     }

@@ -20,4 +20,21 @@ describe('changes of leader without terms', () => {
         else succession.onStatement(nodeId(Number(node)), leader === '0' ? null : nodeId(Number(leader)));
       assert.deepEqual([succession.changes, succession.isDisputed], [changes, isDisputed]);
     });
+
+  it('show in the latest claim, also if the same node takes over twice from a leader that never yields', () => {
+    const succession = new Succession();
+    const [n1, n2] = [nodeId(1), nodeId(2)];
+    succession.onStatement(n1, n1);
+    succession.onFault();
+    const seen = [n2, null, n2].map((named) => {
+      succession.onStatement(n2, named);
+      succession.onStatement(n1, n1);
+      return succession.latestClaim;
+    });
+    assert.deepEqual(seen, [
+      { leader: n2, number: 2 },
+      { leader: n1, number: 1 },
+      { leader: n2, number: 3 },
+    ]);
+  });
 });

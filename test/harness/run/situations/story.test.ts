@@ -230,10 +230,9 @@ describe('the line of a turn', () => {
         isWrite: () => true,
         knowsReads: true,
         scheduled: new Set(),
-        leader: 'n1',
-        changes: 1,
+        claim: { leader: 'n1', number: 1 },
       });
-      for (const [node, changes] of claims) record.onLeader(node, changes);
+      for (const [leader, number] of claims) record.onLeader({ leader, number });
       return record.outcome('serving', undefined).takeovers.map(({ node }) => node);
     };
     const oneChange = (['n2', 'n1', 'n2', 'n1'] as const).map((node) => [node, 2] as const);
