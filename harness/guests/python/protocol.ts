@@ -55,6 +55,8 @@ export interface LifeSettings {
   readonly slowsRetries: boolean;
   /** Whether virtual time passes sooner in a long `while` loop. */
   readonly hastensLoops: boolean;
+  /** Whether Linux's other wall clocks are read as such. */
+  readonly hasAllWallClocks: boolean;
   readonly hasFreeOutput: boolean;
   readonly tracesLines: boolean;
   readonly isDebugged: boolean;

@@ -79,6 +79,7 @@ export class PythonGuest implements Guest {
       splitsStatements: applies('split-statements', machine.revision),
       hasFreeOutput: machine.hasFreeOutput === true,
       slowsRetries: applies('slow-retries', machine.revision),
+      hasAllWallClocks: applies('all-wall-clocks', machine.revision),
       hastensLoops: applies('hastened-loops', machine.revision),
       tracesLines: machine.tracesLines,
       isDebugged: pdb !== undefined,

@@ -9,8 +9,8 @@ import os
 import sys
 from typing import Any, NoReturn
 
-from . import failed_calls, files, host, kernel, names, preemption, program, randomness, retries, signals
-from . import log_lines, sites, statements, threads, tracebacks, uncaught, watchdog
+from . import clocks, failed_calls, files, host, kernel, names, preemption, program, randomness, retries
+from . import log_lines, signals, sites, statements, threads, tracebacks, uncaught, watchdog
 from .settings import LifeSettings
 
 # The server's own `__main__` is still running, and must outlive its replacement.
@@ -53,6 +53,8 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     files.start(settings["folder"], file_settings)
     os.chdir(settings["subfolder"])
     retries.are_slowed = settings["slowsRetries"]
+    if settings["hasAllWallClocks"] and sys.platform == "linux":
+        clocks.wall_clocks.update(clocks.OTHER_WALL_CLOCKS)
     if settings["hasFreeOutput"]:
         log_lines.make_free()
     preemption.start(

@@ -33,6 +33,7 @@ class LifeSettings(TypedDict):
     splitsStatements: bool
     slowsRetries: bool
     hastensLoops: bool
+    hasAllWallClocks: bool
     hasFreeOutput: bool
     tracesLines: bool
     isDebugged: bool

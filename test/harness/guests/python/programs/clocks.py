@@ -7,6 +7,7 @@ import pickle
 import random
 import sched
 import secrets
+import sys
 import time
 import uuid
 
@@ -27,6 +28,8 @@ print(type(now), type(now + datetime.timedelta(1)) is datetime.datetime, abs(now
 print(abs(datetime.datetime.now(tz=datetime.timezone.utc).timestamp() - time.time()) < 20)
 print(abs((datetime.date.today() - now.date()).days) <= 1, abs(time.mktime(time.localtime()) - time.time()) < 20)
 print(pickle.loads(pickle.dumps(now)) == now == copy.deepcopy(now), abs(int(time.strftime("%Y")) - now.year) <= 1)
+# CLOCK_REALTIME_COARSE
+print(sys.platform != "linux" or abs(time.clock_gettime(5) - time.time()) < 20)
 record = logging.makeLogRecord({})
 print(abs(record.created - time.time()) < 20, len(logging.Formatter("%(asctime)s").format(record)))
 
