@@ -110,6 +110,8 @@ const since = {
   'maelstrom-refusals': 4,
   /** A stopped program has all its time to shut down, even if its restart is due (simulator/virtualCluster.ts). */
   'whole-shutdowns': 4,
+  /** A stopped node lasts until its last process ends, and for as long as a real one (guests/virtualProcess.ts, native/kernel). */
+  'real-shutdowns': 4,
   /** The final reads of a transactional workload spread their attempts over five seconds (workloads/transactions.ts). */
   'paced-final-transactions': 4,
   /** The followers of a program get until the deadline to agree, unless it states its pace (systemDescription.ts). */

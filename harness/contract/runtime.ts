@@ -86,14 +86,17 @@ export interface DiskWrites {
   readonly readBack: readonly string[];
 }
 
+/** How long a node's processes have from SIGTERM to SIGKILL, in both runtimes. */
+export const shutdownMs = 2_000;
+
 /** A primitive action on a cluster. Faults are translated into these; to add a primitive, add a variant. */
 export type ClusterAction =
   /**
-   * Sends SIGKILL to the whole process group. `damage` simulates power loss by damaging unsynced data. With `erases`, the
+   * Sends SIGKILL to all of the node's processes. `damage` simulates power loss by damaging unsynced data. With `erases`, the
    * node next starts with the files that it had at first.
    */
   | { readonly kind: 'kill'; readonly node: NodeId; readonly damage?: Damage; readonly erases?: true }
-  /** Sends SIGTERM, then SIGKILL to any remaining processes. */
+  /** Sends them SIGTERM, and SIGKILL to those that remain after `shutdownMs`. */
   | { readonly kind: 'stop'; readonly node: NodeId }
   /** Restarts a node on its existing data, and completes when it is ready. Does nothing if the node is up. `env` changes its variables until it ends. */
   | { readonly kind: 'start'; readonly node: NodeId; readonly env?: Variables }

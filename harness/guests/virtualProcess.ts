@@ -4,7 +4,7 @@ import { seedOf, type Prng } from '../base/prng.ts';
 import type { Crash } from '../contract/crash.ts';
 import { message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
-import type { Damage } from '../contract/runtime.ts';
+import { shutdownMs, type Damage } from '../contract/runtime.ts';
 import type { Variables } from '../contract/variables.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
@@ -89,8 +89,8 @@ export const epochMs = 1_750_000_000_000;
 /** Input that arrives within this time, or during a pause, is read as one chunk, as from a real pipe. */
 const readDelayUs = 30;
 const chunkBytesMax = 64 * 1024;
-/** From SIGTERM to SIGKILL. */
-const graceUs = 1_000_000;
+/** From SIGTERM to SIGKILL, before `real-shutdowns`. */
+const earlierShutdownMs = 1_000;
 
 export class VirtualProcess implements VirtualNode, GuestProcess {
   readonly node: NodeId;
@@ -248,7 +248,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     instance.isTerminating = true;
     instance.gotSigterm = true;
     this.schedule(0, () => instance.guest?.terminate() === true || this.end());
-    this.setup.simulation.scheduler.after(graceUs, () => this.instance === instance && this.end());
+    const graceMs = applies('real-shutdowns', this.setup.revision) ? shutdownMs : earlierShutdownMs;
+    this.setup.simulation.scheduler.after(graceMs * 1000, () => this.instance === instance && this.end());
   }
 
   discard(): void {

@@ -13,7 +13,6 @@ import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { orElse } from '../../base/orElse.ts';
 import { isLinux, readProc } from '../platform.ts';
-import { membersOf } from './supervisor/processGroup.ts';
 
 /** Part of the library's path on every distribution. */
 const faketimeName = 'libfaketime';
@@ -77,15 +76,14 @@ export async function prepareFaketime(folder: string): Promise<string> {
   return `${shim}:${library}:libc.so.6`;
 }
 
-/** Why clock faults cannot affect some process in this group; null if they affect every process. */
-export function whyClockIgnored(group: number, node: string): string | null {
-  const members = membersOf(group);
+/** Why clock faults cannot affect one of a node's processes; null if they affect them all. */
+export function whyClockIgnored(members: readonly number[], node: string): string | null {
   if (members.some((id) => orElse(() => isGoProgram(`/proc/${id}/exe`), false)))
     return `${node} runs a Go program, which reads the clock without the C library, so clock faults do not affect it`;
   // A process that has just exited has no mappings.
   const mappings = members.map((id) => readProc(id, 'maps') ?? '');
   if (mappings.every((maps) => maps === '' || maps.includes(faketimeName))) return null;
-  return `some processes of ${node} run without libfaketime, so clock faults do not affect them: statically linked programs cannot load it`;
+  return `some processes of ${node} run without libfaketime, so clock faults do not affect them: statically linked programs cannot load it, and a process that is started without LD_PRELOAD does not`;
 }
 
 /** Looks for Go's build info among the section names of a 64-bit ELF file. See elf(5) for the offsets. */

@@ -40,7 +40,7 @@ import {
 import type { ReadyClock } from './readyClock.ts';
 import { spawnHint } from './spawnHint.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
-import { nodeVariable } from './supervisor/marked.ts';
+import { MarkedProcesses, markVariable, nodeVariable } from './supervisor/marked.ts';
 import { within } from './supervisor/processGroup.ts';
 import type { SupervisorClient } from './supervisorClient.ts';
 import { tailOf } from './tailOf.ts';
@@ -240,7 +240,7 @@ export class NodeSlot implements TestedNode {
       this.clock.setTarget(offsetMs, program);
       if (this.state === 'up') await this.clock.settle(this.place);
       if (!this.isUp || offsetMs === 0 || typeof program.clock !== 'object') return;
-      const why = whyClockIgnored(this.group, this.place.node);
+      const why = whyClockIgnored(this.processes(), this.place.node);
       if (why !== null) throw new Error(why);
     });
   }
@@ -282,6 +282,11 @@ export class NodeSlot implements TestedNode {
     removeKept(this.temporary);
     // A removed node keeps its port until now, so that a stale request cannot reach a different node.
     if (!this.options.isPortFixed) releasePort(this.place.port);
+  }
+
+  private processes(): readonly number[] {
+    const marked = new MarkedProcesses(this.options.env[markVariable] ?? '', this.node);
+    return marked.find(this.group === 0 ? null : this.group).map(({ id }) => id);
   }
 
   /** How the last incarnation exited; null while it is running. */
@@ -416,7 +421,7 @@ export class NodeSlot implements TestedNode {
 
   /** The TCP ports that the node listens on. Linux only. */
   listensOn(): readonly number[] {
-    return listeningPorts(this.group, this.options.network?.tablesOf(this.place.node));
+    return listeningPorts(this.processes(), this.options.network?.tablesOf(this.place.node));
   }
 
   private cannotSpawn(program: NodeProgram, error: Error): HarnessError {

@@ -1,7 +1,6 @@
 /** Diagnoses why a node cannot bind its port, or listens on the wrong one. */
 import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import { isLinux, socketInodes, tcpSockets } from '../platform.ts';
-import { membersOf } from './supervisor/processGroup.ts';
 
 /** Whether a node's error output reports a port in use. */
 export function reportsPortInUse(stderrTail: string): boolean {
@@ -21,10 +20,10 @@ export function portProblem(stderrTail: string, port: number, network?: string):
   return onPort.length > 0 ? 'old-connections' : 'another-port';
 }
 
-/** The ports that a process group listens on. Linux only. */
-export function listeningPorts(group: number, network?: string): readonly number[] {
+/** The ports that these processes listen on. Linux only. */
+export function listeningPorts(processes: readonly number[], network?: string): readonly number[] {
   if (!isLinux) return [];
-  const own = new Set(membersOf(group).flatMap(socketInodes));
+  const own = new Set(processes.flatMap(socketInodes));
   const listening = (tcpSockets(network) ?? []).filter(
     ({ isListening, inode = '' }) => isListening && own.has(inode),
   );

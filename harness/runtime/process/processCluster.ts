@@ -12,7 +12,7 @@ import { EffectCounter } from '../../contract/effects.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import { inEnglish, message } from '../../contract/messages/index.ts';
-import type { ClusterAction, Damage } from '../../contract/runtime.ts';
+import { shutdownMs, type ClusterAction, type Damage } from '../../contract/runtime.ts';
 import { processProgram } from '../../build/processes.ts';
 import type { Variables } from '../../contract/variables.ts';
 import { Disks } from '../power/disks.ts';
@@ -76,7 +76,6 @@ export interface ClusterOptions {
 }
 
 const readyDefaultMs = 10_000;
-const stopGraceDefaultMs = 2_000;
 
 /** Starts a cluster and resolves when all nodes are ready. If any node fails to start, the cluster is closed. */
 export async function startCluster(options: ClusterOptions): Promise<ProcessCluster> {
@@ -396,7 +395,7 @@ export class ProcessCluster implements DrivenCluster {
       env: { PATH: process.env['PATH'] ?? '', PYTHONUNBUFFERED: '1', [markVariable]: this.mark },
       readyMs: this.options.readyMs ?? readyDefaultMs,
       readyClock: this.readyClock,
-      stopGraceMs: this.options.stopGraceMs ?? stopGraceDefaultMs,
+      stopGraceMs: this.options.stopGraceMs ?? shutdownMs,
       isPortFixed: this.fixedPort(node) !== undefined,
       network: this.wiring.network,
       prepare: this.options.prepare,

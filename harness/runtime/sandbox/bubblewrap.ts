@@ -52,12 +52,16 @@ const skippedIds = { step: 40, cycle: 8 };
 /**
  * Process 1 of a restarted program. Each sandbox numbers its processes anew, so a pid file of an earlier start would name the
  * program itself. This uses up some ids first, since choosing one needs privileges. The shell's own messages are dropped.
+ * Its end would kill all other processes, so after SIGTERM it waits for them, as bubblewrap's own process 1 does.
  */
 const skippingInit = `exec 3>&2 2>/dev/null
 (left=$1; while [ $((left -= 1)) -gt 0 ]; do (:); done)
 shift
+stopping=false; trap stopping=true TERM
 (exec "$@" 2>&3 3>&-)
-exit $?`;
+status=$?
+while $stopping && kill -0 -1; do command -p sleep 0.02; done
+exit $status`;
 
 export class Bubblewrap implements Sandbox {
   readonly limits: Limits;

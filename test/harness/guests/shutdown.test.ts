@@ -23,7 +23,7 @@ server.listen(Number(port), '127.0.0.1');
 process.on('SIGTERM', () => setTimeout(() => {
   fs.writeFileSync(file, JSON.stringify(table));
   process.exit(0);
-}, 500));`;
+}, 1500));`;
 
 const manifest = {
   name: 'saves-late',
@@ -43,7 +43,7 @@ function verdictIn(profile: string): Promise<unknown> {
       'schedule.json': JSON.stringify(schedule),
     };
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-    const settings = { submission: folder, schedule: join(folder, 'schedule.json'), timeLimit: 3, rate: 30 };
+    const settings = { submission: folder, schedule: join(folder, 'schedule.json'), timeLimit: 4, rate: 30 };
     return (await simulateInProcess({ ...settings, profile, seed: 1, seeds: 1 })).valid;
   });
 }

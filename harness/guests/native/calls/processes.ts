@@ -192,8 +192,7 @@ export const processCalls: Calls = {
 
   gettid: ({ thread }) => thread.id,
   getpid: ({ process }) => process.id,
-  getppid: ({ kernel, process }) =>
-    process.parent?.id ?? (process === kernel.processes[0] ? supervisorId : 1),
+  getppid: ({ kernel, process }) => process.parent?.id ?? (process === kernel.first ? supervisorId : 1),
   getpgrp: ({ process }) => process.group,
   getpgid: call([someProcess], (_, { group }) => group),
   getsid: call([someProcess], (_, { session }) => session),

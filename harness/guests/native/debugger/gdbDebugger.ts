@@ -75,8 +75,7 @@ export class GdbDebugger implements NodeDebugger, TaskObserver {
     if (thread?.process !== process || this.inferiors.get(process) !== this.shown) return;
     if (signal === signals.SIGKILL || signal === signals.SIGTERM) return;
     if (signal === 0) {
-      const isCrash =
-        process === kernel.processes[0] || (status !== 0 && process === this.shown?.first.process);
+      const isCrash = process === kernel.first || (status !== 0 && process === this.shown?.first.process);
       if (kernel.isTerminating || !isCrash || this.stub?.connection.isOpen !== true) return;
       this.session.say(message('gdb.exits', { node: this.session.node, code: status >> 8 }));
     }

@@ -1,4 +1,5 @@
 /** The state of one incarnation of a node, on which system calls act, and the beginning and end of its processes. */
+import { applies } from '../../../contract/revisions.ts';
 import type { Machine } from '../../machine.ts';
 import { has, ints, longAt } from '../bytes.ts';
 import type { FatalSignal } from '../crashes/crashOf.ts';
@@ -19,7 +20,7 @@ import { Process, Thread, type Outcome, type Signal, type Wait } from './tasks.t
 export interface KernelEvents {
   /** Something has arrived from the network. */
   readonly onInput: () => void;
-  /** The node's first process has ended, with this wait status. */
+  /** The node has ended, with this wait status. */
   readonly onExit: (status: number) => void;
 }
 
@@ -54,6 +55,8 @@ export class Kernel {
   current: Thread | undefined;
   /** Oldest first, including those that have ended but have not been waited for. */
   processes: readonly Process[] = [];
+  /** The process that the node was started as. */
+  first: Process | undefined;
   /** The latest one. */
   fatalSignal: FatalSignal | undefined;
   /** The node has been asked to end. */
@@ -75,6 +78,7 @@ export class Kernel {
   /** Takes charge of a real process that has just been created. Returns its thread. */
   addProcess(pid: number, parent?: Process): Thread {
     const process = new Process(this.nextId, new Tracee(pid, pid), parent);
+    this.first ??= process;
     this.processes = [...this.processes, process];
     return this.addThread(process.leader, process);
   }
@@ -106,11 +110,11 @@ export class Kernel {
 
   endProcess(process: Process, status: number): void {
     this.observer?.onEnding(this, process, status);
-    const isFirst = process === this.processes[0];
+    const endsNode = this.endsNode(process);
     const { threads } = process;
-    if (!isFirst) threads.forEach(requireNoRobustMutex);
+    if (!endsNode) threads.forEach(requireNoRobustMutex);
     this.destroy(process, status);
-    if (isFirst) return this.events.onExit(status);
+    if (endsNode) return this.events.onExit(status);
     for (const thread of threads) thread.hold(undefined);
     process.descriptors.closeAll();
     for (const child of this.processes) if (child.parent === process) this.orphan(child);
@@ -167,6 +171,13 @@ export class Kernel {
       this.machine.prng.int(0, 2 ** 32),
     );
     return Buffer.from(words.buffer, 0, length);
+  }
+
+  /** A node ends with its first process. One that was asked to end may outlive its start script, and ends with its last. */
+  private endsNode(process: Process): boolean {
+    if (!this.isTerminating || !applies('real-shutdowns', this.machine.revision))
+      return process === this.first;
+    return this.processes.every((other) => other === process || other.status !== undefined);
   }
 
   private orphan(process: Process): void {

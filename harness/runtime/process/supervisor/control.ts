@@ -47,11 +47,11 @@ export type Order =
   | { readonly kind: 'launch'; readonly launch: Launch }
   /** The node's port is open, so links to it stop refusing connections. */
   | { readonly kind: 'listening'; readonly node: NodeId }
-  /** Sends SIGKILL to the group. Completes when the group is gone. */
+  /** Sends SIGKILL to all of the node's processes. Completes when they are gone. */
   | { readonly kind: 'kill'; readonly node: NodeId }
-  /** Sends SIGTERM, then SIGKILL after `graceMs`. Completes when the group is gone. */
+  /** Sends SIGTERM, then SIGKILL after `graceMs`. Completes when they are gone. */
   | { readonly kind: 'stop'; readonly node: NodeId; readonly graceMs: number }
-  /** Sends SIGSTOP to the group. Completes when the group has stopped. */
+  /** Sends SIGSTOP. Completes when they have stopped. */
   | { readonly kind: 'pause'; readonly node: NodeId }
   | { readonly kind: 'resume'; readonly node: NodeId }
   /** Sends a client request to a Maelstrom node. */

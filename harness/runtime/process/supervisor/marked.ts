@@ -1,9 +1,18 @@
 /**
- * Finds the processes of a cluster or node by marker variables in their environment, including those that
- * have left their process group.
+ * Finds the processes of a cluster or node by marks that they inherit, even after they have left their group and lost their parent.
+ * One mark is in the environment, which a process title overwrites. On Linux, a node's other mark is its limit on file locks. The
+ * kernel no longer enforces that limit, so programs leave it alone. A parent that adopts orphans would need a compiler or privileges.
  */
-import { processesWithVariables, stateOf } from '../../platform.ts';
-import { isGroupGone, killGroup } from './processGroup.ts';
+import { createHash } from 'node:crypto';
+import { nodeNumber, type NodeId } from '../../../base/ids.ts';
+import {
+  lockLimitOf,
+  processIds,
+  processesWithVariables,
+  withLockLimit,
+  type ProcessState,
+} from '../../platform.ts';
+import { isGroupGone, killGroup, liveProcessesOf } from './processGroup.ts';
 
 /** The environment variable that every process of a cluster carries; its value is the cluster's mark. */
 export const markVariable = 'ORDEAL_CLUSTER';
@@ -13,16 +22,26 @@ export const nodeVariable = 'ORDEAL_NODE';
 
 export class MarkedProcesses {
   private readonly variables: readonly string[];
+  /** A node's limit on file locks. It starts with 14 digits, which are all that a cluster has. */
+  private readonly digits: string;
   /** Groups that were killed but still exist. A dying process has no environment but briefly keeps its ports. */
   private readonly dying = new Set<number>();
 
-  constructor(mark: string, node?: string) {
+  constructor(mark: string, node?: NodeId) {
     this.variables = [`${markVariable}=${mark}`, ...(node === undefined ? [] : [`${nodeVariable}=${node}`])];
+    const ofCluster = 10 ** 13 + createHash('sha256').update(mark).digest().readUIntBE(0, 5);
+    this.digits = `${ofCluster}${node === undefined ? '' : String(nodeNumber(node)).padStart(5, '0')}`;
   }
 
-  /** O(processes on the machine). */
-  find(): readonly number[] {
-    return processesWithVariables(this.variables);
+  /** Marks the process that `spawn` creates as the node's. Its environment must have the variables. */
+  mark<Child>(spawn: () => Child): Child {
+    return withLockLimit(this.digits, spawn);
+  }
+
+  /** The live processes that are marked or in the group, with their descendants. O(processes on the machine). */
+  find(group: number | null = null): readonly ProcessState[] {
+    const byLimit = processIds().filter((id) => lockLimitOf(id)?.startsWith(this.digits));
+    return liveProcessesOf(group, [...byLimit, ...processesWithVariables(this.variables)]);
   }
 
   /**
@@ -30,7 +49,7 @@ export class MarkedProcesses {
    * it repeatedly until then, since they may spawn more. O(processes on the machine).
    */
   kill(): boolean {
-    const found = new Set(this.find().flatMap((id) => stateOf(id)?.group ?? []));
+    const found = new Set(this.find().map(({ group }) => group));
     for (const group of found) {
       killGroup(group);
       this.dying.add(group);

@@ -1,25 +1,25 @@
 /**
- * One incarnation of a node. The process leads its own process group and session. Signals go to the whole group, and
- * the group is killed when the leader exits.
+ * One incarnation of a node. The process leads its own process group and session. Signals go to all of its descendants. They are
+ * killed when the leader exits, unless the node is being stopped.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ProcessState } from '../../platform.ts';
 import type { Exit, Launch } from './control.ts';
 import type { LimitWatch } from './limits.ts';
 import { MarkedProcesses, markVariable, nodeVariable } from './marked.ts';
 import { openPipes } from './openedPipes.ts';
 import { OutputFile } from './outputFile.ts';
 import {
-  escapeesOf,
   isAlive,
   isGroupGone,
   isGroupStopped,
   isStopped,
-  killGroup,
+  liveProcessesOf,
   signalEach,
-  signalNonLeaders,
   signalGroup,
   within,
 } from './processGroup.ts';
@@ -43,9 +43,14 @@ export class NodeProcess {
    */
   private readonly strays: MarkedProcesses | null;
   private isExitExpected = false;
-  private hasExited = false;
-  /** Escaped processes that were killed. */
-  private dying: readonly number[] = [];
+  private hasLeaderExited = false;
+  private hasEnded = false;
+  /** False once the group was found empty, since its id may then be reused. */
+  private hasGroup = true;
+  /** Set by `stop`. Resolves when the node has had its time. */
+  private shutdown: Promise<void> | undefined;
+  /** The processes that were told to end. Each is dropped as soon as it has, since its id may then be reused. */
+  private ending: readonly number[] = [];
   private broken: string | null = null;
 
   readonly pipes: Pick<ChildProcess, 'stdin' | 'stdout' | 'stderr'>;
@@ -62,15 +67,17 @@ export class NodeProcess {
   ) {
     this.launch = launch;
     const { [markVariable]: mark, [nodeVariable]: node } = launch.env;
-    this.strays = mark === undefined || node === undefined ? null : new MarkedProcesses(mark, node);
+    this.strays = mark === undefined || node === undefined ? null : new MarkedProcesses(mark, launch.node);
     const [program = '', ...args] = launch.command;
     const opened = launch.speaksLines === true ? openPipes(dirname(launch.stdout)) : undefined;
-    this.child = spawn(program, args, {
-      cwd: launch.workingDirectory,
-      env: { ...launch.env },
-      detached: true,
-      stdio: opened === undefined ? ['pipe', 'pipe', 'pipe'] : [...opened.ends],
-    });
+    const start = (): ChildProcess =>
+      spawn(program, args, {
+        cwd: launch.workingDirectory,
+        env: { ...launch.env },
+        detached: true,
+        stdio: opened === undefined ? ['pipe', 'pipe', 'pipe'] : [...opened.ends],
+      });
+    this.child = this.strays?.mark(start) ?? start();
     opened?.ends.forEach((end) => closeSync(end));
     this.pipes = opened ?? this.child;
     this.child.on('error', (error) => onSpawnError(error.message));
@@ -82,16 +89,23 @@ export class NodeProcess {
     if (stdout) this.stdout = new OutputFile(stdout, launch.stdout);
     if (stderr) this.stderr = new OutputFile(stderr, launch.stderr);
     const unwatch = this.watchLimits(watch);
+    // The child's 'close' event does not cover named pipes.
+    const closed = new Promise((resolve) => (opened?.stderr ?? this.child).once('close', resolve));
     this.child.once('exit', (code, signal) => {
-      unwatch();
-      stdin?.destroy();
-      this.onLeaderExit(exitStatusOf(code, signal, launch), onExit);
+      this.hasLeaderExited = true;
+      const end = (): void => {
+        unwatch();
+        stdin?.destroy();
+        void this.onEnd(exitStatusOf(code, signal, launch), closed).then(onExit);
+      };
+      if (this.shutdown === undefined) end();
+      else void this.shutdown.then(end, end);
     });
   }
 
-  /** Whether the leader is alive. Signals are sent only then, because afterwards the group id may be reused. */
+  /** Whether the leader is alive, or the node is still shutting down. */
   get isRunning(): boolean {
-    return this.group !== 0 && !this.hasExited;
+    return this.group !== 0 && !this.hasEnded;
   }
 
   async kill(): Promise<void> {
@@ -101,30 +115,48 @@ export class NodeProcess {
 
   async stop(graceMs: number): Promise<void> {
     this.isExitExpected = true;
-    if (!this.isRunning) return this.waitUntilGone();
-    // The sandbox's leader would exit instead of forwarding the signal.
-    if (this.launch.sandbox === null) signalGroup(this.group, 'SIGTERM');
-    else signalNonLeaders(this.group, 'SIGTERM');
-    // A stopped process cannot handle the signal.
-    this.resume();
-    await within(graceMs, () => !this.isRunning);
-    return this.kill();
+    if (this.isRunning) await (this.shutdown = this.shutDown(graceMs));
+    await this.waitUntilGone();
+  }
+
+  /** Waits for the last process, since a start script ends at once, long before its server. */
+  private async shutDown(graceMs: number): Promise<void> {
+    const isSandboxed = this.launch.sandbox !== null;
+    // The sandbox's leader would end the sandbox together with its first process.
+    if (isSandboxed) signalEach([this.group], 'SIGSTOP');
+    const findOthers = (): readonly ProcessState[] => this.processes().filter(({ id }) => id !== this.group);
+    const others = findOthers();
+    const singles = others.filter(({ group }) => isSandboxed || group !== this.group).map(({ id }) => id);
+    // A paused process handles the signal only once it continues.
+    for (const signal of ['SIGTERM', 'SIGCONT'] as const) {
+      if (!isSandboxed) this.signalGroup(signal);
+      signalEach(singles, signal);
+    }
+    this.ending = others.map(({ id }) => id);
+    await within(graceMs, () => {
+      this.signalGroup(0);
+      if (!this.haveEnded() || !(isSandboxed || this.hasLeaderExited)) return false;
+      // They may have started further processes meanwhile.
+      this.ending = findOthers().map(({ id }) => id);
+      return this.ending.length === 0;
+    });
+    this.sweep();
   }
 
   async pause(): Promise<void> {
-    signalGroup(this.group, 'SIGSTOP');
+    this.signalGroup('SIGSTOP');
     const hasStopped = (): boolean => {
       const running = this.escapees().filter((process) => !isStopped(process));
       signalEach(running, 'SIGSTOP');
       return running.length === 0 && isGroupStopped(this.group);
     };
-    if (!(await within(pauseTimeoutMs, () => this.hasExited || hasStopped())))
+    if (!(await within(pauseTimeoutMs, () => this.hasEnded || hasStopped())))
       throw new Error(`${this.launch.node} did not stop within ${pauseTimeoutMs} ms of SIGSTOP`);
   }
 
   resume(): void {
     if (!this.isRunning) return;
-    signalGroup(this.group, 'SIGCONT');
+    this.signalGroup('SIGCONT');
     signalEach(this.escapees(), 'SIGCONT');
   }
 
@@ -132,21 +164,34 @@ export class NodeProcess {
   sweep(): void {
     this.isExitExpected = true;
     if (!this.isRunning) return;
-    this.dying = this.escapees();
-    killGroup(this.group);
-    signalEach(this.dying, 'SIGKILL');
+    this.ending = [...this.ending, ...this.escapees()];
+    this.signalGroup('SIGKILL');
+    signalEach(this.ending, 'SIGKILL');
   }
 
-  /**
-   * The node's processes outside its group. A daemon, such as the PostgreSQL that Patroni starts, has lost its parent
-   * and is known only by its mark. PostgreSQL's backends overwrite their mark, and are known only by their parent.
-   */
+  private signalGroup(signal: NodeJS.Signals | 0): void {
+    this.hasGroup &&= signalGroup(this.group, signal);
+  }
+
+  private processes(): readonly ProcessState[] {
+    const group = this.hasGroup ? this.group : null;
+    return this.strays?.find(group) ?? liveProcessesOf(group, []);
+  }
+
+  /** The node's processes outside its group. */
   private escapees(): readonly number[] {
-    return this.strays === null ? [] : escapeesOf(this.group, this.strays.find());
+    if (this.strays === null) return [];
+    return this.processes().flatMap(({ id, group }) => (group === this.group ? [] : [id]));
+  }
+
+  /** Whether the processes that were told to end have done so. */
+  private haveEnded(): boolean {
+    this.ending = this.ending.filter(isAlive);
+    return this.ending.length === 0;
   }
 
   isGone(): boolean {
-    return this.group === 0 || (this.hasExited && isGroupGone(this.group) && !this.dying.some(isAlive));
+    return this.group === 0 || (this.haveEnded() && this.hasEnded && isGroupGone(this.group));
   }
 
   private async waitUntilGone(): Promise<void> {
@@ -163,35 +208,24 @@ export class NodeProcess {
     const { limits, writable: folders } = sandbox;
     const onExceeded = (why: string): void => {
       this.broken = why;
-      if (this.isRunning) killGroup(this.group);
+      if (this.isRunning) this.signalGroup('SIGKILL');
     };
     return watch.add({ processId: this.group, limits, folders, onExceeded });
   }
 
-  private onLeaderExit(end: Pick<Exit, 'code' | 'signal'>, onExit: (exit: Exit) => void): void {
-    this.hasExited = true;
+  private async onEnd(end: Pick<Exit, 'code' | 'signal'>, closed: Promise<unknown>): Promise<Exit> {
+    this.hasEnded = true;
     const isUnexpected = !this.isExitExpected;
-    killGroup(this.group);
+    this.signalGroup('SIGKILL');
     this.strays?.kill();
-    // The child's 'close' event does not cover named pipes.
-    const closing = this.pipes === this.child ? this.child : (this.pipes.stderr ?? this.child);
-    const report = (): void => {
-      clearTimeout(deadline);
-      closing.off('close', onClose);
-      const stderrTail = this.stderr?.tail() ?? '';
-      const { group: processId } = this;
-      const fileMiB = this.launch.sandbox?.limits.fileMiB;
-      const isFileTooLarge = end.signal === 'SIGXFSZ' && fileMiB !== undefined;
-      const broken = isFileTooLarge ? `writing a file of more than ${fileMiB} MiB` : this.broken;
-      onExit({ node: this.launch.node, processId, ...end, broken, isUnexpected, stderrTail });
-    };
-    const onClose = (): void => {
-      if (this.launch.awaitsOutput !== true) return report();
-      clearTimeout(deadline);
-      void Promise.all([this.stdout?.closed, this.stderr?.closed]).then(report);
-    };
-    const deadline = setTimeout(report, lastOutputMs);
-    closing.once('close', onClose);
+    const isClosed = await Promise.race([closed.then(() => true), sleep(lastOutputMs, false)]);
+    if (isClosed && this.launch.awaitsOutput === true)
+      await Promise.all([this.stdout?.closed, this.stderr?.closed]);
+    const stderrTail = this.stderr?.tail() ?? '';
+    const fileMiB = this.launch.sandbox?.limits.fileMiB;
+    const isFileTooLarge = end.signal === 'SIGXFSZ' && fileMiB !== undefined;
+    const broken = isFileTooLarge ? `writing a file of more than ${fileMiB} MiB` : this.broken;
+    return { node: this.launch.node, processId: this.group, ...end, broken, isUnexpected, stderrTail };
   }
 }
 

@@ -18,12 +18,6 @@ export function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean 
   }
 }
 
-/** Signals every member except the leader. */
-export function signalNonLeaders(group: number, signal: NodeJS.Signals): void {
-  const followers = membersOf(group).filter((id) => id !== group);
-  signalEach(followers, signal);
-}
-
 export function signalEach(processes: readonly number[], signal: NodeJS.Signals): void {
   for (const id of processes) {
     try {
@@ -34,22 +28,25 @@ export function signalEach(processes: readonly number[], signal: NodeJS.Signals)
   }
 }
 
-/** The processes outside the group, in the trees of its leader and of `otherRoots`. */
-export function escapeesOf(group: number, otherRoots: readonly number[]): readonly number[] {
-  const all = allProcesses();
-  const found = new Map<number, ProcessState>();
-  for (const root of [group, ...otherRoots]) {
-    if (found.has(root)) continue;
-    for (const one of processTreeOf(root, all)) found.set(one.id, one);
-  }
-  return [...found.values()].filter((one) => one.group !== group).map(({ id }) => id);
+/**
+ * The members of the group and the `others`, with their descendants, but without zombies. This
+ * process is never among them, even if it could not get rid of a node's mark.
+ */
+export function liveProcessesOf(group: number | null, others: readonly number[]): readonly ProcessState[] {
+  const all = allProcesses().filter(({ id }) => id !== process.pid);
+  const found = new Set(all.filter((one) => one.group === group || others.includes(one.id)));
+  return [...addDescendants(found, all)].filter(({ state }) => !'ZX'.includes(state));
 }
 
 /** A process and its descendants. */
 export function processTreeOf(root: number, all: readonly ProcessState[]): readonly ProcessState[] {
   const tree = new Set(all.filter(({ id, parent }) => id === root || parent === root));
-  for (const { id } of tree) for (const child of all) if (child.parent === id) tree.add(child);
-  return [...tree];
+  return [...addDescendants(tree, all)];
+}
+
+function addDescendants(found: Set<ProcessState>, all: readonly ProcessState[]): Set<ProcessState> {
+  for (const { id } of found) for (const child of all) if (child.parent === id) found.add(child);
+  return found;
 }
 
 /** False for zombies. */
@@ -93,10 +90,6 @@ export async function within(deadlineMs: number, condition: () => boolean): Prom
 
 function isStoppedState(state: string): boolean {
   return 'TtZX'.includes(state);
-}
-
-export function membersOf(group: number): readonly number[] {
-  return allProcesses().flatMap((one) => (one.group === group ? [one.id] : []));
 }
 
 function statesOfGroup(group: number): string[] | null {

@@ -20,7 +20,7 @@ const ignore = (): void => undefined;
 function printedWith(
   body: string,
   fault: (node: VirtualProcess, scheduler: Scheduler) => void,
-  syncsDirectWrites = false,
+  revision?: number,
 ): Promise<readonly string[]> {
   return withMain(body, async ({ folder, command }) => {
     const [language, launch] = launchOf({ command, folder });
@@ -53,7 +53,7 @@ function printedWith(
         create,
         preempts: false,
         losesPower: true,
-        revision: syncsDirectWrites ? 0 : undefined,
+        revision,
         prng: createPrng(at),
         simulation,
         transport,
@@ -91,6 +91,34 @@ describe('a Linux program under faults', () => {
   it('handles SIGTERM', async () => {
     const body = 'signal(SIGTERM, exit); printf("flushed"); pause();';
     assert.deepEqual(await printedWith(body, (node) => node.stop()), ['flushed', '']);
+  });
+
+  const stopIn = (revision?: number): Promise<readonly string[]> => {
+    const body = `
+      if (fork() > 0) pause();
+      setsid();
+      sigset_t set;
+      sigemptyset(&set);
+      sigaddset(&set, SIGTERM);
+      sigprocmask(SIG_BLOCK, &set, 0);
+      sigwaitinfo(&set, 0);
+      for (int tenths = 3; ; tenths += 3) usleep(300000), dprintf(1, "%d ", tenths);`;
+    return printedWith(body, (node) => node.stop(), revision);
+  };
+
+  it('has two seconds to stop even if its first process ends at once, from revision 4 on', async () => {
+    assert.deepEqual(await stopIn(), ['3 6 9 12 15 18 ', '']);
+    assert.deepEqual(await stopIn(3), ['', '']);
+  });
+
+  it('has stopped when its last process ends', async () => {
+    const body = 'if (fork() == 0) signal(SIGTERM, SIG_IGN), usleep(1500000); else pause();';
+    const stopping: boolean[] = [];
+    await printedWith(body, (node, scheduler) => {
+      node.stop();
+      for (const delayUs of [4e5, 6e5]) scheduler.after(delayUs, () => stopping.push(node.isStopping));
+    });
+    assert.deepEqual(stopping, [true, false]);
   });
 
   it('waits while another node does not read, until that is killed', async () => {
@@ -215,7 +243,7 @@ describe('a Linux program under faults', () => {
       node.kill('cut');
       node.start(ignore);
     };
-    const [printed] = await printedWith(body, losePower, syncsDirectWrites);
+    const [printed] = await printedWith(body, losePower, syncsDirectWrites ? 0 : undefined);
     return printed;
   }
 

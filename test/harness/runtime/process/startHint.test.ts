@@ -76,7 +76,7 @@ describe('the hint for a program that does not start', () => {
       'require("net").createServer().listen(0, "127.0.0.1", function () { console.log(this.address().port) })';
     const child = spawn('node', ['-e', program], { detached: true });
     const [port] = (await once(child.stdout, 'data')) as readonly unknown[];
-    assert.deepEqual(listeningPorts(child.pid ?? 0), [Number(port)]);
+    assert.deepEqual(listeningPorts([child.pid ?? 0]), [Number(port)]);
     child.kill('SIGKILL');
   });
 });
