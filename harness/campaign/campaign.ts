@@ -172,7 +172,7 @@ export function campaignFor<Model extends System>(
   const { timeLimit, hasDefaultTimeLimit } = flags;
   const length = { timeLimit, ...(hasDefaultTimeLimit && { hasDefaultTimeLimit }) };
   const plan = planRun(target, { ...target.settings, ...length, seed: 0 }, simRuntime);
-  const { model, config } = plan;
+  const { model, description, config } = plan;
   // The target's default load suits real runs, so seeds pick their own. A challenge's rate is part of the challenge.
   const { concurrency: _, faultInterval: __, rate, schedule, ...fixed } = target.settings;
   const given = flags.set.map(optionName);
@@ -191,7 +191,9 @@ export function campaignFor<Model extends System>(
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
   const { revision } = parseProfile(flags.profile);
   const profiles = rotationOf(plan, withBin(flags));
-  return { target, settings, ...bursts, profiles, revision, measuredSeed: flags.measuredSeed };
+  const isSizeOpen = target.countsPeers === true && (flags.nodes ?? schedule) === undefined && !isDeployed;
+  const sizes = isSizeOpen && description.leadership.value === 'elected' && { variesSize: true as const };
+  return { target, settings, ...sizes, ...bursts, profiles, revision, measuredSeed: flags.measuredSeed };
 }
 
 export interface RepeatedSeeds {
@@ -201,13 +203,16 @@ export interface RepeatedSeeds {
   readonly profile?: string | undefined;
   /** Without it, `profile` is written as it is. */
   readonly revision?: number | undefined;
+  /** Set for a directed test that a campaign ran beside its seeds. */
+  readonly test?: string | undefined;
 }
 
 /** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash@2`, plus any other flags given. */
 export function simReproLine(
-  flags: Partial<CampaignOptions>,
-  { seed, profile, revision, seeds = 1 }: RepeatedSeeds,
+  given: Partial<CampaignOptions>,
+  { seed, profile, revision, seeds = 1, test }: RepeatedSeeds,
 ): string {
+  const flags = test === undefined ? given : { ...given, test };
   // A user's test or a schedule may have another default.
   const isDefault =
     (flags.system ?? flags.schedule) === undefined && flags.timeLimit === defaultTimeLimit(flags);

@@ -26,16 +26,17 @@ export class FailureLimit {
   }
 
   isReachedWith(trial: Trial): boolean {
-    this.done++;
+    if (trial.test === undefined) this.done++;
     if (trial.seemsStalled) this.suspects++;
     if (trial.kind !== null) this.failures++;
     if (trial.kind !== null && !isOnlyInState(trial)) this.plain++;
     return this.plain >= this.limits.plain || this.failures + this.suspects >= this.limits.all;
   }
 
-  /** Why not all `seeds` have run. */
-  note(seeds: number): Phrase {
+  /** Why not all `seeds` have run. Without a number, they were to go on until a budget was used up. */
+  note(seeds: number | undefined): Phrase {
     const { done, failures, suspects } = this;
+    if (seeds === undefined) return message('stopped-within-budget', { count: failures + suspects });
     if (this.limits === firstFailure) return message('stopped-at-failure', { done, seeds });
     return suspects === 0
       ? message('enough-failures', { failures, seeds })

@@ -52,11 +52,13 @@ export function isRepeatable({ kind, isUnrepeated }: Pick<SimFailure, 'kind' | '
 /** Stores and shrinks the first failure. Without one, stores the first seed that has no verdict, as it is. */
 export async function storeFirstFinding(
   result: SimResult,
-  workers: Workers,
+  all: Workers,
   options: FindingOptions,
 ): Promise<SimResult> {
   const { shrink = false, store = shrink, signal } = options;
   const [first, ...others] = result.failures;
+  const test = (first ?? result.firstUnknown)?.test;
+  const workers = test === undefined ? all : all.forTest(test);
   if (!store || unrecorded.has(first?.kind ?? '') || signal?.aborted) return result;
   if (first === undefined) return storeUnknown(result, workers, options);
   const stored =

@@ -3,14 +3,16 @@ import { withCoded, type Coded } from '../contract/messages/index.ts';
 import { crashSignatureOf } from './trials/signature.ts';
 import type { Finding, Trial } from './trials/trial.ts';
 
+/** Which run of a campaign it is. */
+export type RunOrigin = Pick<Trial, 'seed' | 'profile' | 'test' | 'otherSize'>;
+
 /** One kind of failure; crashes with different causes or places are several. The explanation and the command are those of its first seed. */
-export interface FailureKind extends Coded {
+export interface FailureKind extends Coded, Omit<RunOrigin, 'seed'> {
   readonly kind: string;
   /** A checker found it in the history. The others were seen inside the cluster. */
   readonly isSeenByClients: boolean;
   /** In order. A seed may have several kinds. */
   readonly seeds: readonly number[];
-  readonly profile: string;
   readonly explanation: string;
   readonly repro: string;
 }
@@ -44,17 +46,27 @@ export function kindsOf(
     const { trial, finding } = same[0]!;
     const { kind, explanation, coded, isSeenByClients = false } = finding;
     const seeds = same.map((one) => one.trial.seed);
+    const { seed: _, ...origin } = originOf(trial);
     return withCoded({
       kind,
       isSeenByClients,
       seeds,
-      profile: trial.profile,
+      ...origin,
       explanation,
       coded,
       repro: reproOf(trial),
     });
   });
   return kinds.sort((one, other) => Number(other.isSeenByClients) - Number(one.isSeenByClients));
+}
+
+export function originOf({ seed, profile, test, otherSize }: Trial): RunOrigin {
+  return {
+    seed,
+    profile,
+    ...(test !== undefined && { test }),
+    ...(otherSize !== undefined && { otherSize }),
+  };
 }
 
 /** Whether it broke only invariants of a program's state. Its run then went on, and other seeds may show the harm. */

@@ -7,7 +7,7 @@ import type { KeyLine } from '../contract/source.ts';
 import { Tally, type SeedTraffic, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
-import { kindsOf, type FailureKind } from './kinds.ts';
+import { kindsOf, originOf, type FailureKind } from './kinds.ts';
 
 export interface SeedRange {
   readonly first: number;
@@ -15,7 +15,9 @@ export interface SeedRange {
 }
 
 export interface SimFailure
-  extends Coded, Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation' | 'isUnrepeated'> {
+  extends
+    Coded,
+    Pick<Trial, 'seed' | 'profile' | 'test' | 'otherSize' | 'kind' | 'explanation' | 'isUnrepeated'> {
   /** The command that reproduces it. */
   readonly repro: string;
   /** Only for the first failure: its run folder. */
@@ -115,15 +117,24 @@ export interface SimResult extends Omit<Summary, 'failures' | 'traffic'> {
   readonly seedsPerMinute: number;
   /** The command that reproduces the first seed without a verdict. */
   readonly unknownRepro?: string;
+  /** With `--budget`: the seeds that ended in time, and the command that runs exactly these. */
+  readonly covered?: SeedRange & { readonly repro: string };
   readonly shard?: SimShard;
   readonly playground?: PlaygroundReplay;
   readonly replay?: Replay;
 }
 
 export function simFailureOf(trial: Trial, options: CampaignOptions): SimFailure {
-  const { seed, profile, revision, kind, explanation, coded, isUnrepeated } = trial;
-  const repro = simReproLine(options, { seed, profile, revision });
-  return withCoded({ seed, profile, kind, explanation, coded, repro, ...(isUnrepeated && { isUnrepeated }) });
+  const { kind, explanation, coded, isUnrepeated } = trial;
+  const repro = simReproLine(options, trial);
+  return withCoded({
+    ...originOf(trial),
+    kind,
+    explanation,
+    coded,
+    repro,
+    ...(isUnrepeated && { isUnrepeated }),
+  });
 }
 
 export function simTrafficOf(
@@ -152,10 +163,11 @@ export function simResultOf(
 }
 
 function unknownReproOf(
-  { seed, profile }: NonNullable<Summary['firstUnknown']>,
+  { seed, profile, test }: NonNullable<Summary['firstUnknown']>,
   options: CampaignOptions,
 ): string {
-  if (options.measuredSeed === undefined) return simReproLine(options, { seed, profile: options.profile });
+  if (options.measuredSeed === undefined)
+    return simReproLine(options, { seed, profile: options.profile, test });
   // Without its profile, the seed would be the first of its campaign, and so be measured.
   return simReproLine(options, { seed, profile, revision: newestRevision });
 }
@@ -186,5 +198,12 @@ export function withSpelling(result: SimResult, spell: (command: string) => stri
   }));
   const kinds = result.kinds?.map((kind) => ({ ...kind, repro: spell(kind.repro) }));
   const traffic = result.traffic && { ...result.traffic, repro: spell(result.traffic.repro) };
-  return { ...result, failures, ...(kinds && { kinds }), ...(traffic && { traffic }) };
+  const covered = result.covered && { ...result.covered, repro: spell(result.covered.repro) };
+  return {
+    ...result,
+    failures,
+    ...(kinds && { kinds }),
+    ...(traffic && { traffic }),
+    ...(covered && { covered }),
+  };
 }

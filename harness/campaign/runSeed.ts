@@ -2,6 +2,7 @@
 import { stallKind } from '../contract/results.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import type { RepeatedFailures } from './repeatedFailures.ts';
+import { sizedFor } from './sizes.ts';
 import type { SimSubject } from './subject.ts';
 import { shapeOf, unproven } from './stallSearch.ts';
 import { trialOf, type StallShape, type Trial } from './trials/trial.ts';
@@ -20,10 +21,20 @@ interface Ran {
  * A failing seed runs again, to show that its command reproduces it, unless `earlier` failures cover it.
  */
 export async function runSeed(
-  subject: SimSubject,
+  usual: SimSubject,
   seed: number,
   proven?: readonly StallShape[],
   earlier?: RepeatedFailures,
+): Promise<Trial> {
+  const { subject, annotated } = await sizedFor(usual, seed);
+  return annotated(await runToVerdict(subject, seed, proven, earlier));
+}
+
+async function runToVerdict(
+  subject: SimSubject,
+  seed: number,
+  proven: readonly StallShape[] | undefined,
+  earlier: RepeatedFailures | undefined,
 ): Promise<Trial> {
   const plan = planTrial(subject.campaign, seed);
   const first = await run(subject, proven === undefined ? plan : hurried(plan));

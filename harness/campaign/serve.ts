@@ -31,6 +31,7 @@ import { hasFallback } from './fallback.ts';
 import { RepeatedFailures } from './repeatedFailures.ts';
 import { debugScenario, type Debugged, type DebugWork } from './replay/debugTask.ts';
 import { runSeed } from './runSeed.ts';
+import { sizedFor } from './sizes.ts';
 import { usualLimits } from './storageLimits.ts';
 import type { SimSubject } from './subject.ts';
 import { unrepeatedRun } from './unrepeated.ts';
@@ -175,13 +176,15 @@ const withUnrepeated = new WeakSet<SimSubject>();
 
 /** A run of a search has a history, but no messages or output. Its scenario generates the operations anew. */
 function untracedRecording({ campaign }: SimSubject, plan: TrialPlan, simulated: Simulated): RecordedRun {
-  const scripted = recordSeed(campaign, plan.config.seed).scenarioOf(simulated.history);
-  const scenario = { ...scripted, operations: null, rate: plan.config.rate };
+  const { seed, nodes, rate } = plan.config;
+  const sized = campaign.variesSize ? { ...campaign, settings: { ...campaign.settings, nodes } } : campaign;
+  const scenario = { ...recordSeed(sized, seed).scenarioOf(simulated.history), operations: null, rate };
   return recordingOf(plan, scenario, simulated, new Trace());
 }
 
 /** Shrinks a seed and records it, with free output if the same failure shows that way. */
-async function recordNew(subject: SimSubject, seed: number, budget: ShrinkBudget): Promise<RecordedRun> {
+async function recordNew(usual: SimSubject, seed: number, budget: ShrinkBudget): Promise<RecordedRun> {
+  const { subject } = await sizedFor(usual, seed);
   const recorded = recordSeed(subject.campaign, seed);
   const { plan } = recorded;
   const original = await subject.simulate(plan);
@@ -317,12 +320,12 @@ function ownCheckersOf({ config, workload }: TrialPlan): readonly string[] {
   return workload.always.filter((checker) => !builtIn.includes(checker)).map(({ name }) => name);
 }
 
-function constraintsOf({ settings }: Campaign<System>, plan: TrialPlan): Constraints {
+function constraintsOf({ settings, variesSize }: Campaign<System>, plan: TrialPlan): Constraints {
   const { model, description, config } = plan;
   const { options, guarantee } = config;
   return {
     // Options such as quorum sizes were validated only for the sizes that seeds choose.
-    sizes: settings.nodes === undefined ? [3] : [],
+    sizes: settings.nodes === undefined || variesSize === true ? [3] : [],
     entrances: (size) => rosterOf(model, options, size).entrances,
     isRoaming: sessionsFor(description.claim, guarantee) === 'roaming',
     keepsFinalReads: ownCheckersOf(plan).length > 0,

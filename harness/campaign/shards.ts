@@ -71,9 +71,11 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   const stalls = new ProvenStalls();
   const trials = shards.flatMap((shard) => shard.trials).sort((one, other) => one.seed - other.seed);
   const last = first.stopsAtFailure ? trials.find(({ kind }) => kind !== null) : undefined;
-  const needed = last === undefined ? seeds.count : last.seed - seeds.first + 1;
-  for (const trial of trials)
-    if (trial.seed <= (last?.seed ?? Infinity)) tally.add(withOutcome(stalls.settle(trial)));
+  const counted = last === undefined ? trials : trials.slice(0, trials.indexOf(last) + 1);
+  // A directed test runs before its seed.
+  const needed =
+    last === undefined ? seeds.count : last.seed - seeds.first + (last.test === undefined ? 1 : 0);
+  for (const trial of counted) tally.add(withOutcome(stalls.settle(trial)));
   if (tally.seeds < needed)
     throw new UsageError(
       `${needed - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,

@@ -15,6 +15,7 @@ import {
   describesRun,
   selectsProgram,
   simDefaults,
+  simReproLine,
   simSecondsMax,
   type CampaignOptions,
 } from './campaign.ts';
@@ -28,6 +29,7 @@ import {
   type SimResult,
   type SimTraffic,
 } from './result.ts';
+import { openingTestsOf } from './openingTests.ts';
 import { addToShard, seedsOfShard } from './shards.ts';
 import { SlowSeeds } from './slowSeeds.ts';
 import { ProvenStalls } from './stallSearch.ts';
@@ -41,6 +43,8 @@ import { Workers } from './workers.ts';
 export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   /** How many seeds to run. */
   readonly seeds?: number;
+  /** Search for this many seconds. Shrinking a failure takes its own time. `seeds` is then only an upper limit. */
+  readonly budget?: number;
   /** The first seed; random by default. */
   readonly seed?: number;
   /** Worker processes; one per core by default. */
@@ -66,6 +70,8 @@ export interface SimProgress {
   readonly model: string;
   readonly workload: string;
   readonly seeds: SeedRange;
+  /** In seconds. The seeds then go on until it is used up. */
+  readonly budget?: number;
   /** Absent if the seeds take the profiles in turn. */
   readonly profile?: string;
   /** The option `native` is set. After a fallback, the seeds start again with it. */
@@ -88,7 +94,8 @@ export const simBounds = {
 /** Rejects with UsageError for invalid options. A violation is a result, not an error. */
 export async function simulate(options: SimOptions): Promise<SimResult> {
   validate(options);
-  const { seeds = simDefaults.seeds, seed, shard, replay, signal } = options;
+  const { budget, seed, shard, replay, signal } = options;
+  const { seeds = budget === undefined ? simDefaults.seeds : simBounds.seeds[1] } = options;
   if (replay !== undefined) return replayScenario(replay, options);
   if (shard !== undefined && (seed === undefined || shard.of > seeds))
     throw new UsageError(
@@ -96,6 +103,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
     );
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };
   for (const note of revisionNotes(options)) options.onNote?.(note);
+  const overdue = budget === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * budget));
   let hasWarned = false;
   if (leavesUndecided(options)) options.onWarning?.(message('thresholds-not-decided'));
   const measured = describesRun(options) && options.profile === undefined && { measuredSeed: all.first };
@@ -103,7 +111,8 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
     const { assumptions = [] } = workers.campaign.target;
     if (!hasWarned) for (const assumption of assumptions) options.onWarning?.(assumption);
     hasWarned = true;
-    return withCaveat(await runCampaign(workers, all, options), workers.fallback);
+    const result = withCaveat(await runCampaign(workers, all, options, overdue), workers.fallback);
+    return budget === undefined ? result : withCovered(result, all.first, workers.options);
   });
 }
 
@@ -113,68 +122,61 @@ function leavesUndecided({ challenge, failIf, profile }: SimOptions): boolean {
   return (challenge ?? failIf) !== undefined && name !== maelstromProfile.name;
 }
 
-async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions): Promise<SimResult> {
-  const { jobs = availableParallelism(), shard, stopsAtFailure, onProgress } = options;
+/** `all` are the seeds of the whole campaign, which ends early once `overdue` aborts. */
+async function runCampaign(
+  workers: Workers,
+  all: SeedRange,
+  options: SimOptions,
+  overdue: AbortSignal | undefined,
+): Promise<SimResult> {
+  const { jobs = availableParallelism(), shard, stopsAtFailure } = options;
   const flags = workers.options;
   const range = shard === undefined ? all : seedsOfShard(all, shard);
   const tally = new Tally();
   const trials: Trial[] = [];
   const startedMs = performance.now();
-  const { name } = workers;
-  const report = (): void =>
-    onProgress?.({
-      model: name,
-      workload: workers.campaign.settings.workload,
-      seeds: range,
-      ...(flags.profile !== undefined && { profile: flags.profile }),
-      ...(flags.native === true && { isNative: true }),
-      done: tally.seeds,
-      failures: tally.failureCount,
-      elapsedMs: performance.now() - startedMs,
-    });
+  const report = progressReporter(workers, range, tally, options);
   report();
   const enough = new AbortController();
   const limit = failureLimitOf(options, flags);
   const stalls = new ProvenStalls();
   const slow = new SlowSeeds(options.onSlowSeed);
+  const openingTests = openingTestsOf(workers.campaign, flags, all);
   const add = (given: Trial): void => {
-    if (enough.signal.aborted) return;
+    slow.onEnded(given.seed);
+    if (enough.signal.aborted || !tally.accepts(given)) return;
     const trial = stalls.settle(given);
     tally.add(trial);
-    const isFirstFailure = trial.outcome === 'failed' && tally.failureCount === 1;
+    const hasFailed = trial.outcome === 'failed';
+    if (hasFailed && trial.test !== undefined) openingTests.clear();
     const goesOn = tally.seeds < range.count && stopsAtFailure !== true;
     const traffic = trial.seed === all.first && tally.seeds < range.count ? seedTrafficOf(trial) : undefined;
     if (traffic !== undefined) options.onTraffic?.(simTrafficOf(traffic, flags));
-    if (isFirstFailure && (goesOn || options.shrink === true))
+    if (hasFailed && tally.failureCount === 1 && (goesOn || options.shrink === true))
       options.onFirstFailure?.(simFailureOf(trial, flags));
     if (shard !== undefined) addToShard(trials, trial);
-    report();
+    if (tally.seeds > 0) report();
     if (limit?.isReachedWith(trial) === true && tally.seeds < range.count) enough.abort();
-  };
-  const inTurn = limit !== undefined || selectsProgram(flags) ? inSeedOrder(range.first, add) : add;
-  const onTrial = (trial: Trial): void => {
-    slow.onEnded(trial.seed);
-    inTurn(trial);
   };
   // A reference model's stall is cheap, and the first has to be proved anyway.
   const mayStallTwice = all.count > 1 && stopsAtFailure !== true;
   const provenStalls = selectsProgram(flags) && mayStallTwice ? stalls.shapes : undefined;
   const notes: Phrase[] = [...cutOffWarnings(workers.campaign.settings.entries ?? [], flags.timeLimit)];
   try {
-    await workers.runSeeds(range, jobs, onTrial, {
-      enough: enough.signal,
+    await workers.runSeeds(range, jobs, add, {
+      enough: overdue === undefined ? enough.signal : AbortSignal.any([enough.signal, overdue]),
       provenStalls,
+      openingTests,
       onNote: slow.onNote,
     });
     if (shard === undefined) notes.push(...(await addFailoverSeed(workers, range, tally)));
   } catch (error) {
     // The native guest might miss a failure that has already been found.
     if (!hasFallback(error) || tally.failureCount === 0) throw error;
-    notes.push(
-      message('stopped-at-refusal', { seed: range.first + tally.seeds, feature: error.refused.feature }),
-    );
+    const { feature } = error.refused;
+    notes.push(message('stopped-at-refusal', { seed: range.first + tally.seeds, feature }));
   }
-  if (enough.signal.aborted) notes.push(limit!.note(range.count));
+  if (enough.signal.aborted) notes.push(limit!.note(overdue === undefined ? range.count : undefined));
   if (options.signal?.aborted) notes.push(...slow.interruptions());
   const summary = tally.summary();
   const caveats = [...summary.caveats, ...notes];
@@ -182,6 +184,34 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
   if (shard === undefined) return storeFirstFinding(result, workers, options);
   const campaign = { release: codeIdentity(), flags, seeds: all, ...(stopsAtFailure && { stopsAtFailure }) };
   return { ...result, shard: { ...shard, ...campaign, trials } };
+}
+
+function progressReporter(
+  { name, campaign, options: flags }: Workers,
+  seeds: SeedRange,
+  tally: Tally,
+  { onProgress, budget }: SimOptions,
+): () => void {
+  const startedMs = performance.now();
+  return () =>
+    onProgress?.({
+      model: name,
+      workload: campaign.settings.workload,
+      seeds,
+      ...(budget !== undefined && { budget }),
+      ...(flags.profile !== undefined && { profile: flags.profile }),
+      ...(flags.native === true && { isNative: true }),
+      done: tally.seeds,
+      failures: tally.failureCount,
+      elapsedMs: performance.now() - startedMs,
+    });
+}
+
+function withCovered(result: SimResult, first: number, flags: CampaignOptions): SimResult {
+  const count = result.seeds;
+  if (count === 0) return result;
+  const repro = simReproLine(flags, { seed: first, seeds: count, profile: flags.profile });
+  return { ...result, covered: { first, count, repro } };
 }
 
 /** A few seeds may end before the turn of the profile that holds a fault. Runs it if nothing else tested a failover, and says so. */
@@ -209,19 +239,6 @@ function failureLimitOf(
   return isSlow === true && seeds === undefined && shard === undefined ? new FailureLimit() : undefined;
 }
 
-/** Holds back a trial until those of all earlier seeds have come, so that where a campaign stops does not depend on `jobs`. */
-function inSeedOrder(first: number, add: (trial: Trial) => void): (trial: Trial) => void {
-  const early = new Map<number, Trial>();
-  let next = first;
-  return (trial) => {
-    early.set(trial.seed, trial);
-    for (let due = early.get(next); due !== undefined; due = early.get(next)) {
-      early.delete(next++);
-      add(due);
-    }
-  };
-}
-
 export function validate(options: SimOptions): void {
   const requireInteger = (
     name: string,
@@ -238,6 +255,8 @@ export function validate(options: SimOptions): void {
   const counts = { ...options, concurrency: isPerNode ? Number.parseInt(concurrency, 10) : concurrency };
   for (const [name, [min, max]] of Object.entries(simBounds))
     requireInteger(name, counts[name as keyof typeof simBounds], min, max);
+  if (options.budget !== undefined && (options.test ?? options.replay ?? options.shard) !== undefined)
+    throw new UsageError(message('budget-needs-campaign'));
   requireInteger('shard.of', options.shard?.of, ...simBounds.seeds);
   requireInteger('shard.number', options.shard?.number, 1, options.shard?.of ?? 1);
   for (const name of ['timeLimit', 'faultInterval'] as const) {

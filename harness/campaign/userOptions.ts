@@ -25,6 +25,7 @@ const plainOptions = [
   'workload',
   'guarantee',
   'seeds',
+  'budget',
   'seed',
   'profile',
   'nodes',

@@ -32,10 +32,13 @@ import {
 } from './campaign.ts';
 import { withFallback } from './fallback.ts';
 import type { Debugged, DebugWork } from './replay/debugTask.ts';
+import type { OpeningTests } from './openingTests.ts';
 import type { SeedRange } from './result.ts';
 import type { RecordedRun, ServedTrial, Task, Work } from './serve.ts';
+import { onOtherSize, otherSizeOf } from './sizes.ts';
 import type { SeedNote } from './slowSeeds.ts';
 import type { OnNote } from '../engine/poolWorker.ts';
+import { TaskOrder } from './taskOrder.ts';
 import { withSoleWorker, type Perform } from './soleWorker.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import { simRuntime } from '../simulator/abilities.ts';
@@ -72,6 +75,8 @@ interface SeedsControl {
   readonly enough?: AbortSignal;
   /** If set, seeds give up early on a stall (stallSearch.ts). It may grow while they run. */
   readonly provenStalls?: ReadonlySet<StallShape> | undefined;
+  /** Those of a seed are looked up when it is due, so they may be withdrawn until then. */
+  readonly openingTests?: OpeningTests;
   readonly onNote?: (note: SeedNote) => void;
 }
 
@@ -181,26 +186,33 @@ export class Workers {
     return describeTarget(planTrial(this.campaign, 0).config).name;
   }
 
-  /** Runs the seeds of the campaign, or of one test. */
+  /** Runs the seeds of the campaign, or of one test. Trials are reported in order, so that nothing depends on `jobs`. */
   async runSeeds(
     range: SeedRange,
     jobs: number,
     onTrial: (trial: Trial) => void,
-    { enough, provenStalls, onNote }: SeedsControl = {},
+    { enough, provenStalls, openingTests = new Map(), onNote }: SeedsControl = {},
   ): Promise<void> {
     const { campaign, options, folder, pool } = this.subject;
     const signal = enough === undefined ? this.signal : AbortSignal.any([this.signal, enough]);
     // A program can crash its worker, which must lose only the seed that it was running.
     const size =
       campaign.target.isSimulatable && functionNamed(campaign.test) === undefined ? seedsPerBatch : 1;
+    const order = new TaskOrder<SeedsTask, readonly Trial[]>((trials) => trials.forEach(onTrial));
+    const marked = (trial: Trial, { options: { test } }: SeedsTask): Trial =>
+      test === undefined || test === options.test ? trial : { ...trial, test };
     const work: PoolWork<SeedsTask, readonly ServedTrial[]> = {
-      ...this.poolFor(range.count, jobs),
-      tasks: batchesOf({ options, folder }, range, size, provenStalls),
+      ...this.poolFor(range.count + [...openingTests.values()].flat().length, jobs),
+      tasks: order.noting(batchesOf({ options, folder }, range, size, { provenStalls, openingTests })),
       onNote: onNote as OnNote | undefined,
       signal,
-      onResult: (trials) => trials.forEach((trial) => onTrial(this.keepingRun(trial))),
-      resultOnCrash: ({ seeds: [seed = 0] }, stderr) => {
-        const trial = this.runawayTrial(seed, stderr);
+      onResult: (trials, task) =>
+        order.add(
+          task,
+          trials.map((trial) => marked(this.keepingRun(trial), task)),
+        ),
+      resultOnCrash: ({ seeds: [seed = 0], options: { test } }, stderr) => {
+        const trial = (test === undefined ? this : this.forTest(test)).runawayTrial(seed, stderr);
         return trial && [trial];
       },
     };
@@ -279,9 +291,18 @@ export class Workers {
         unknown,
       });
     }
-    return (
-      report && { ...report, ...emptyTrial, outcome: 'failed', seed, profile, revision, hash: report.kind }
-    );
+    if (report === undefined) return undefined;
+    const trial: Trial = {
+      ...report,
+      ...emptyTrial,
+      outcome: 'failed',
+      seed,
+      profile,
+      revision,
+      hash: report.kind,
+    };
+    const nodes = otherSizeOf(this.campaign, seed);
+    return nodes === undefined ? trial : onOtherSize(trial, nodes);
   }
 }
 
@@ -326,10 +347,12 @@ function* batchesOf(
   program: Pick<Task, 'options' | 'folder'>,
   { first, count }: SeedRange,
   size: number,
-  provenStalls: SeedsControl['provenStalls'],
+  { provenStalls, openingTests }: SeedsControl,
 ): Generator<SeedsTask> {
   for (let done = 0; done < count; done += size) {
     const seeds = Array.from({ length: Math.min(size, count - done) }, (_, at) => first + done + at);
+    for (const test of openingTests?.get(first + done) ?? [])
+      yield { kind: 'seeds', ...program, options: { ...program.options, test }, seeds };
     yield { kind: 'seeds', ...program, seeds, ...(provenStalls && { provenStalls: [...provenStalls] }) };
   }
 }

@@ -121,6 +121,8 @@ export interface RandomRuns {
   readonly faultIntervalSeconds?: number;
   /** How many short seeds make up one run in virtual time. Default: 20. */
   readonly simulatedSeeds?: number;
+  /** Some of those seeds have four or five nodes, as in `sim`, unless the rubric or the program states a size. */
+  readonly variesSize?: boolean;
   /** Nodes crash only if the tests of these earlier items earned points, so that a lack of durability is paid for once. */
   readonly crashesRequire?: readonly string[];
 }

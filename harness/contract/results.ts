@@ -50,7 +50,7 @@ export interface KindReport {
 
 /** A part of the system's claim that a run did not test. */
 export interface Untested extends Coded {
-  readonly code: 'failover' | 'syncs' | 'clocks' | 'faults' | 'situations' | 'levels';
+  readonly code: 'failover' | 'syncs' | 'clocks' | 'faults' | 'situations' | 'levels' | 'sizes';
   /** A noun phrase, such as `clock skew`. */
   readonly what: string;
   /** The flag or field that would test it. */

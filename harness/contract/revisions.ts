@@ -126,6 +126,8 @@ const since = {
   'majority-hits': 4,
   /** Python reads CLOCK_REALTIME_COARSE and CLOCK_TAI as wall clocks. */
   'all-wall-clocks': 4,
+  /** Some seeds of a program that elects by majority have four or five nodes (campaign/sizes.ts). */
+  'varied-sizes': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

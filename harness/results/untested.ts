@@ -27,6 +27,9 @@ const objectLevels = [
   { level: 'never-oversold', objects: 'stock', workload: 'inventory' },
 ] as const;
 
+/** The sizes at which majorities go wrong in different ways (campaign/sizes.ts). */
+const majoritySizes = [3, 4, 5] as const;
+
 /** The warnings that say the same as an entry. */
 const repeatedBy: Readonly<Record<string, Untested['code']>> = {
   'syncs-untested': 'syncs',
@@ -47,6 +50,7 @@ export function untestedIn(run: Run, ledger: Ledger, findings: Findings): readon
     // What a database can be given depends on its machine (engine/run.ts).
     ...(run.config.system === undefined ? untestedFaults(claimedFaults(run, ledger)) : []),
     ...untestedSituations(findings),
+    ...(run.config.submission === undefined ? [] : untestedSizes(run)),
     ...untestedLevels(run, findings),
   ];
 }
@@ -58,6 +62,7 @@ export function untestedBySettings(run: Run, findings: Findings): readonly Untes
   );
   return [
     ...unclaimedFaults(run),
+    ...untestedSizes(run),
     ...untestedLevels(run, findings),
     ...(unchecked.length > 0 ? [entry('levels', unchecked.join(', '), message('to-test-levels'))] : []),
   ];
@@ -159,6 +164,16 @@ function untestedSituations({ situations = {} }: Findings): readonly Untested[] 
   // An edited schedule may lack a fault that a situation needs.
   const how = remedies.length > 0 ? listOf(remedies, 'and') : message('to-test-failover-by-default');
   return [entry('situations', what, how)];
+}
+
+/** A campaign keeps the entry only if all its seeds have the same one, and so the same size. */
+function untestedSizes({ config: { nodes, submission }, description }: Run): readonly Untested[] {
+  if (description.leadership.value !== 'elected') return [];
+  const others = majoritySizes.filter((size) => size !== nodes);
+  const { ports, processes } = submission?.manifest ?? {};
+  const flags = others.map((size) => `--nodes ${size}`);
+  const how = (ports ?? processes) === undefined ? listOf(flags, 'or') : message('to-test-fixed-sizes');
+  return [entry('sizes', message('untested-sizes', { sizes: listOf(others.map(String), 'and') }), how)];
 }
 
 /** A program inherits the claim of its model, but need not have the model's other kinds of object. */

@@ -55,6 +55,10 @@ export interface SystemUnderTest<Model extends System = System> {
   readonly isLibrary?: true;
   /** Set if the simulator's profiles must choose among these faults. */
   readonly onlyFaults?: readonly string[];
+  /** Set for a program that is told all its peers, and for which nothing states a size. */
+  readonly countsPeers?: true;
+  /** Set if a default campaign also runs the directed tests that its claim calls for. */
+  readonly hasOpeningTests?: true;
   /** Set if Ordeal does not start the nodes: the address and port of each. */
   readonly runsAt?: readonly string[];
   /** Set if `--host-faults` applies. */

@@ -33,6 +33,8 @@ export interface Summary extends Coded {
   readonly passed: number;
   /** In seed order. */
   readonly failures: readonly Trial[];
+  /** The directed tests that ran beside the seeds, up to the first that failed. Absent if there was none. */
+  readonly tests?: { readonly passed: readonly string[]; readonly unknown: readonly string[] };
   /** Seeds with an unknown verdict. */
   readonly unknown: number;
   /** Seeds with nothing to check. */
@@ -66,6 +68,7 @@ export interface Summary extends Coded {
   readonly firstUnknown: {
     readonly seed: number;
     readonly profile?: string;
+    readonly test?: string;
     readonly reason: string;
     readonly coded?: readonly Message[];
     readonly isAbandoned?: true;
@@ -76,6 +79,7 @@ export interface Summary extends Coded {
 export class Tally {
   private readonly hashes = new Map<number, string>();
   private readonly failures: Trial[] = [];
+  private readonly tests: Trial[] = [];
   private readonly probes = new Map<string, number>();
   private readonly caveats = new Map<string, Phrase>();
   private readonly gaveUp = new GaveUpTally();
@@ -93,7 +97,27 @@ export class Tally {
   private operations = 0;
   private virtualMs = 0;
 
+  /** Whether it counts. One failed test is enough, and those after it may or may not have started. */
+  accepts({ test }: Trial): boolean {
+    return test === undefined || this.tests.at(-1)?.outcome !== 'failed';
+  }
+
   add(trial: Trial): void {
+    if (trial.test === undefined) this.addSeed(trial);
+    else if (this.accepts(trial)) this.addTest(trial);
+  }
+
+  /** A pass rests on the seeds, so a test can only prevent one: by a violation, or by what may be one. */
+  private addTest(trial: Trial): void {
+    this.tests.push(trial);
+    for (const file of trial.statements ?? []) this.statements.add(file);
+    if (trial.outcome === 'failed') this.failures.push(trial);
+    if (trial.isAssumed) this.firstAssumed = earlierOf(this.firstAssumed, trial);
+    if (trial.outcome === 'failed' || trial.isAssumed)
+      this.totals = withRun(this.totals, { outcome: trial.outcome });
+  }
+
+  private addSeed(trial: Trial): void {
     this.hashes.set(trial.seed, trial.hash);
     this.totals = withRun(this.totals, trial);
     for (const text of trial.caveats ?? []) {
@@ -149,6 +173,7 @@ export class Tally {
       seeds: this.hashes.size,
       passed: totals.counts.passed,
       failures: this.failures.sort(bySeed),
+      ...(this.tests.length > 0 && { tests: testNames(this.tests) }),
       unknown: countOf(totals, isUnknown),
       vacuous: countOf(totals, isVacuous),
       operations: this.operations,
@@ -170,6 +195,7 @@ export class Tally {
           : withCoded({
               seed: first.seed,
               profile: first.profile,
+              ...(first.test !== undefined && { test: first.test }),
               reason: phraseOf(first, first.unknown ?? ''),
               ...(first.isAbandoned && { isAbandoned: true }),
             }),
@@ -181,6 +207,12 @@ export function seedTrafficOf(trial: Trial | undefined): SeedTraffic | undefined
   if (trial?.traffic === undefined) return undefined;
   const { traffic, seed, profile, revision } = trial;
   return { ...traffic, seed, profile, revision };
+}
+
+function testNames(tests: readonly Trial[]): NonNullable<Summary['tests']> {
+  const passed = tests.filter(({ outcome }) => outcome === 'passed');
+  const unknown = tests.filter(({ outcome }) => outcome !== 'passed' && outcome !== 'failed');
+  return { passed: passed.map(({ test }) => test!), unknown: unknown.map(({ test }) => test!) };
 }
 
 function isMiss({ missed, challenge }: Traffic): boolean {

@@ -74,6 +74,10 @@ export interface Trial extends Coded {
   readonly profile: string;
   /** See contract/revisions.ts. Absent in the shards of older releases. */
   readonly revision?: number | undefined;
+  /** Set for a directed test that a campaign ran before this seed (../openingTests.ts). It is not one of the seeds. */
+  readonly test?: string;
+  /** The number of nodes, if it was not the program's usual one (../sizes.ts). */
+  readonly otherSize?: number;
   /** What it counts as. The fields below describe it. */
   readonly outcome: RunOutcome;
   /** `crash`, the name of an invariant, or the checker that found a violation; null if nothing failed. */

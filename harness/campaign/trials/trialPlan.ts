@@ -48,6 +48,8 @@ export interface Campaign<Model extends System = NodeModel> {
   readonly target: SystemUnderTest<Model>;
   /** Each seed picks the settings that are absent here. */
   readonly settings: PlanSettings & { readonly workload: string };
+  /** Some seeds have another size than `settings.nodes` (../sizes.ts). */
+  readonly variesSize?: true;
   /** Consecutive seeds use these in turn. */
   readonly profiles: readonly SimProfile[];
   /** This seed has the profile `maelstrom` instead. */

@@ -10,6 +10,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   none: 'ninguno',
   all: 'todos',
   random: 'al azar',
+  'random; for a submission its "nodes" or 3, and also 4 and 5 if it elects leaders':
+    'al azar; en una entrega, su "nodes" o 3, y también 4 y 5 si elige líderes',
   inferred: 'se deduce',
   detected: 'se detecta',
   best: 'la mejor ubicación',
@@ -159,6 +161,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'el tipo de objeto, como queue, o un archivo con tu propia especificación o prueba',
   "the guarantee to check, or 'strongest' to list the strongest that hold":
     "la garantía que se comprueba, o 'strongest' para ver las más fuertes que se cumplen",
+  'search for this long, such as 10m, and print the seeds that were covered':
+    'busca durante este tiempo, como 10m, e indica las semillas que cubrió',
   'time limit per file': 'tiempo máximo por archivo',
   'print only the verdicts, which is faster': 'imprime solo los veredictos, lo que es más rápido',
   'also write an HTML report': 'escribe también un informe HTML',

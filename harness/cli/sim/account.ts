@@ -25,7 +25,7 @@ const allowingStaleReads: readonly string[] = [
 export function testedLines(result: SimResult, { tested }: Account, language: Language): readonly string[] {
   const words = summaryWords[language];
   const { campaign } = simWords[language];
-  const { seeds, vacuous, operations, invariants = [] } = result;
+  const { seeds, vacuous, operations, tests, invariants = [] } = result;
   const { workload, nodes, faults } = tested;
   const subject = words.subject(systemName(tested), workload);
   const totals = [
@@ -36,6 +36,7 @@ export function testedLines(result: SimResult, { tested }: Account, language: La
   const parts = [
     campaign.onNodes(subject, listed(nodes.map(String), language), nodes.at(-1)!),
     totals.join(', '),
+    ...(tests !== undefined && tests.passed.length > 0 ? [campaign.tests(tests.passed.length)] : []),
     ...(invariants.length > 0
       ? [words.invariants(invariants.length, invariantName(invariants[0]!, language))]
       : []),

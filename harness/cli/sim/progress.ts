@@ -42,10 +42,11 @@ export function progressPrinter(
 
 /** The summary has the whole explanation. */
 function firstFailureLines(failure: SimFailure, language: Language): readonly string[] {
-  const { seed, kind, explanation, repro } = failure;
+  const { seed, test, kind, explanation, repro } = failure;
+  const words = simWords[language].progress;
   const [headline = ''] = phraseIn(phraseOf(failure, explanation), language).split('\n');
   return [
-    `${simWords[language].progress.firstFailure(seed)}: ${kindText(kind!, language)}`,
+    `${test === undefined ? words.firstFailure(seed) : words.firstFailedTest(test)}: ${kindText(kind!, language)}`,
     `  ${headline}`,
     `  ${commandIn(spelled(repro), language)}`,
   ];
@@ -72,15 +73,17 @@ function seedsPrinter(
       model,
       workload,
       seeds: { first, count },
+      budget,
       profile,
       isNative,
       done,
       failures,
       elapsedMs,
     } = progress;
-    counts = words.done(done, count, failures);
+    counts = words.done(budget === undefined ? `${done}/${count}` : `${done}`, failures);
     if (done === 0) {
-      const range = count === 1 ? seed(first) : words.range(first, first + count - 1);
+      const numbered = count === 1 ? seed(first) : words.range(first, first + count - 1);
+      const range = budget === undefined ? numbered : words.during(first, budget);
       const profiles = profile === undefined ? words.allProfiles : `${words.profile} ${profile}`;
       const details = [
         range,
@@ -92,7 +95,8 @@ function seedsPrinter(
       printedMs = performance.now();
     } else {
       const perMinute = Math.round((done / elapsedMs) * 60_000);
-      const leftSeconds = Math.ceil(((count - done) * elapsedMs) / done / 1000);
+      const leftMs = Math.min(((count - done) * elapsedMs) / done, 1000 * (budget ?? Infinity) - elapsedMs);
+      const leftSeconds = Math.max(0, Math.ceil(leftMs / 1000));
       showIfDue(`${counts}, ${speed(perMinute)}, ${words.left(leftSeconds)}`);
     }
   };

@@ -33,6 +33,8 @@ interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
   readonly failFast?: boolean;
 }
 
+const budgetSecondsMax = 7 * 24 * 3600;
+
 export function simCommand(): Command {
   const command = new Command('sim')
     .description('Simulate many runs in virtual time, each exactly reproducible')
@@ -54,6 +56,10 @@ function addSimFlags(command: Command): Command {
       flag('test'),
       flag('seeds', { byDefault: `${seeds}; 1 with --test`, parse: wholeNumber(...simBounds.seeds) }),
       flag('seed'),
+      flag('budget', {
+        help: 'search for this long, such as 10m, and print the seeds that were covered',
+        parse: seconds(budgetSecondsMax),
+      }),
       new Option(
         '--replay <path>',
         'test the current code against a run folder, a scenario file or a folder of runs',
@@ -69,7 +75,9 @@ function addSimFlags(command: Command): Command {
         '--native',
         'simulate Python and JavaScript at their system calls (default: only if needed)',
       ),
-      nodesFlag({ byDefault: 'random' }),
+      nodesFlag({
+        byDefault: 'random; for a submission its "nodes" or 3, and also 4 and 5 if it elects leaders',
+      }),
     ],
     'Workload:': [
       flag('workload'),
@@ -116,6 +124,7 @@ const examples = `Examples:
   npm run sim -- --model raft --seeds 300 --bug ack-before-commit
   npm run sim -- test/submissions/quorum-node-forgets
   npm run sim -- test/submissions/quorum-python-wrong --test all
+  npm run sim -- --model raft --budget 10m
   npm run sim -- --system etcd --seeds 20
   npm run sim -- --replay runs/latest
   npm run sim -- --replay runs/latest --debug n1

@@ -7,9 +7,10 @@ import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import { guarantees } from '../../contract/guarantee.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized } from '../../contract/messages/index.ts';
+import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { stallKind } from '../../contract/results.ts';
-import { shownOfEachKind } from '../../campaign/kinds.ts';
+import { shownOfEachKind, type RunOrigin } from '../../campaign/kinds.ts';
+import { directedTestNamed } from '../../directed/index.ts';
 import {
   withSpelling,
   type PlaygroundReplay,
@@ -139,11 +140,22 @@ function heldLines(result: SimResult, language: Language): readonly string[] {
 }
 
 function closingLines(
-  { valid, replay, neverRan = [], caveats }: SimResult,
+  { valid, replay, tests, covered, neverRan = [], caveats }: SimResult,
   language: Language,
 ): readonly string[] {
   const unreached = valid === true && !replay ? neverRanLines(neverRan, language) : [];
-  return [...unreached, ...caveats.map((caveat) => warningLine(caveat, language))].map((line) => `  ${line}`);
+  const words = simWords[language].campaign;
+  const undecided = valid === true ? (tests?.unknown ?? []) : [];
+  const lines = [
+    ...(undecided.length > 0 ? [words.testsUnknown(undecided.join(', '))] : []),
+    ...unreached,
+    ...caveats.map((caveat) => warningLine(caveat, language)),
+  ];
+  if (covered !== undefined) {
+    const { first, count, repro } = covered;
+    lines.push(words.covered(first, first + count - 1), commandLine('repeat', repro, language));
+  }
+  return lines.map((line) => `  ${line}`);
 }
 
 /** By kind. */
@@ -155,17 +167,33 @@ function failureLines(result: SimResult, language: Language): readonly string[] 
     const first = { ...group, seed: group.seeds[0]! };
     const seeds = new Set(group.seeds);
     const same = failures.filter(({ kind, seed }) => kind === group.kind && seeds.has(seed));
-    const shown = (same[0]?.seed === first.seed ? same : [first, ...same]).slice(0, shownEach);
+    const shown = (same[0]?.repro === first.repro ? same : [first, ...same]).slice(0, shownEach);
     const more = group.seeds.length - shown.length;
     return [
       ...shown.flatMap((failure) => [
-        `${words.seed(failure.seed)} (${words.campaign.inProfile(failure.profile)}): ${kindText(group.kind, language, group.isSeenByClients)}`,
+        `${originText(failure, language)}: ${kindText(group.kind, language, group.isSeenByClients)}`,
         ...briefLines(failure, result).map((line) => `  ${line}`),
         `  ${commandIn(failure.repro, language)}`,
       ]),
       ...(more > 0 ? [words.campaign.more(more)] : []),
     ];
   });
+}
+
+function originText({ seed, profile, test, otherSize }: RunOrigin, language: Language): string {
+  const { campaign, seed: seedText } = simWords[language];
+  if (test !== undefined) return campaign.test(test);
+  const details = [
+    campaign.inProfile(profile),
+    ...(otherSize === undefined ? [] : [campaign.onSize(otherSize)]),
+  ];
+  return `${seedText(seed)} (${details.join(', ')})`;
+}
+
+/** What a directed test was written to catch. */
+export function mistakeLines(test: string | undefined, language: Language): readonly string[] {
+  const mistake = test === undefined ? undefined : directedTestNamed(test)?.mistake;
+  return mistake === undefined ? [] : [simWords[language].campaign.catches(phraseIn(mistake, language))];
 }
 
 /** Alone, the name of a guarantee or an invariant reads as if it had held. */
@@ -203,7 +231,7 @@ function playgroundSummary(
 
 function storedLines(failure: SimFailure, { replay }: SimResult, language: Language): readonly string[] {
   const words = simWords[language];
-  const { seed, folder, shrunk, unshrunk, explanation } = failure;
+  const { seed, test, folder, shrunk, unshrunk, explanation } = failure;
   const stored = shrunk ?? unshrunk;
   if (folder === undefined || stored === undefined) return [];
   const { diagnosis, repro } = stored;
@@ -212,13 +240,15 @@ function storedLines(failure: SimFailure, { replay }: SimResult, language: Langu
   const proof = isShownAbove ? [] : stored.explanation.split('\n');
   const details = diagnosis === undefined ? proof : diagnosisLines(diagnosis);
   const ofSeed = shrunk ? words.stored.shrunk(seed) : words.stored.unshrunk(seed);
+  const ofRun = test === undefined ? ofSeed : words.stored.test(test);
   return [
     '',
-    `${replay ? words.stored.replayed : ofSeed} ${sizeText(stored, language)}:`,
+    `${replay ? words.stored.replayed : ofRun} ${sizeText(stored, language)}:`,
     ...[
       ...rounds,
       ...(stored.steps ?? []),
       ...details,
+      ...(diagnosis === undefined ? mistakeLines(test, language) : []),
       ...sourceLines(stored.lines ?? [], language),
       eventsLine(runPaths(folder).events, language),
       reportLine(runPaths(folder).report, language),
@@ -252,13 +282,8 @@ export function whyUnknown(
   { firstUnknown, unknownRepro, gaps, failures }: SimResult,
   language: Language,
 ): readonly string[] {
-  const words = simWords[language];
   return [
-    ...(firstUnknown === null
-      ? []
-      : [
-          `${words.campaign.noVerdict(firstUnknown.seed)}: ${firstUnknown.reason.replaceAll('\n', '\n    ')}`,
-        ]),
+    ...(firstUnknown === null ? [] : [noVerdictLine(firstUnknown, language)]),
     ...(unknownRepro === undefined ? [] : [commandLine('repeat', spelled(unknownRepro), language)]),
     ...(firstUnknown?.folder === undefined
       ? []
@@ -270,15 +295,31 @@ export function whyUnknown(
   ].map(legible);
 }
 
+function noVerdictLine(
+  { seed, test, reason }: NonNullable<SimResult['firstUnknown']>,
+  language: Language,
+): string {
+  const words = simWords[language].campaign;
+  const run = test === undefined ? words.noVerdict(seed) : words.testUnknown(test);
+  return `${run}: ${reason.replaceAll('\n', '\n    ')}`;
+}
+
+function failedText({ failures, seeds }: SimResult, language: Language): string {
+  const words = simWords[language].campaign;
+  const tests = failures.flatMap(({ test }) => (test === undefined ? [] : [words.testFailed(test)]));
+  const count = failures.length - tests.length;
+  return [...tests, ...(count > 0 || tests.length === 0 ? [words.failed(count, seeds)] : [])].join('; ');
+}
+
 function headline(result: SimResult, language: Language): string {
   const words = simWords[language];
-  const { valid, failures, seeds, passed } = result;
+  const { valid, passed } = result;
   if (valid === 'unknown')
     return marked(valid, `${words.campaign.unknown}: ${whyUnknown(result, language)[0]}`);
   if (result.replay) return marked(valid, replayHeadline(result.replay, language));
   return valid
     ? marked(valid, words.campaign.passed(passed, passedNames(result, language)))
-    : marked(valid, words.campaign.failed(failures.length, seeds));
+    : marked(valid, failedText(result, language));
 }
 
 /** Leaves out the guarantees that follow from another. */

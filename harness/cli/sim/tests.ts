@@ -6,7 +6,6 @@ import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { searchName } from '../../contract/statement.ts';
 import type { Validity } from '../../contract/verdict.ts';
-import { directedTestNamed } from '../../directed/index.ts';
 import type { SimOptions } from '../../campaign/simulate.ts';
 import { simulateTests, type TestResult } from '../../campaign/simulateTests.ts';
 import type { SelfCheck } from '../../grading/index.ts';
@@ -17,7 +16,7 @@ import { spelled } from '../spelling.ts';
 import { marked, paragraph } from '../summary.ts';
 import { clearStatus, print, printNote } from '../terminal.ts';
 import { commandLine, reportLine, warningLine } from '../words.ts';
-import { campaignJson, diagnosisLines, reportCases, secondsOf, whyUnknown } from './summary.ts';
+import { campaignJson, diagnosisLines, mistakeLines, reportCases, secondsOf, whyUnknown } from './summary.ts';
 import { sourceLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
 
@@ -71,14 +70,10 @@ function testLines(result: TestResult, language: Language): readonly string[] {
   const [first] = failures;
   if (first === undefined)
     return [...whyUnknown(result, language), ...caveats.map((caveat) => warningLine(caveat, language))];
-  const mistake = directedTestNamed(test)?.mistake;
   const { diagnosis, lines = [] } = first.shrunk ?? first.unshrunk ?? {};
   return [
     ...(diagnosis === undefined
-      ? [
-          `${first.kind}: ${first.explanation}`,
-          ...(mistake === undefined ? [] : [words.catches(phraseIn(mistake, language))]),
-        ]
+      ? [`${first.kind}: ${first.explanation}`, ...mistakeLines(test, language)]
       : diagnosisLines(diagnosis)),
     ...sourceLines(lines, language),
     ...(seeds > 1 ? [words.failed(failures.length, seeds)] : []),

@@ -4,6 +4,7 @@
  */
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { CallLimit } from '../../simulator/simulation.ts';
+import type { Trial } from '../../campaign/trials/trial.ts';
 import type { SimFinding } from './tasks.ts';
 
 /** Four times the duration of a real run, which takes about five seconds more than a simulated one takes virtual time. */
@@ -22,7 +23,7 @@ export const searchCallsPerRun = 30_000;
 /** A storm may need the faults of one run, so other tests and runs are still tried. But each storm is dear. */
 export const stormsMax = 3;
 
-type Cost = Pick<SimFinding, 'calls' | 'isOverCallLimit'>;
+type Cost = Pick<SimFinding, 'calls' | 'isOverCallLimit'> & { readonly trial?: Pick<Trial, 'otherSize'> };
 
 /** For each run of a trial that has this many. A second opinion counts only if it passes, so its waits earn it nothing either. */
 export function callLimitFor(planned: number, isSecondOpinion = false): CallLimit {
@@ -36,6 +37,8 @@ export function whyTooSlow(runs: readonly Cost[], planned: number): Phrase | und
       ? message('seed-too-costly', { limit: seedLimit.atStart })
       : message('run-too-costly', { limit: runLimit.perSecond });
   if (runs.length !== weighedSeeds || planned < 2 * weighedSeeds) return undefined;
-  const calls = Math.round(runs.reduce((sum, run) => sum + run.calls, 0) / runs.length);
+  // The real run would have the usual size.
+  const usual = runs.filter(({ trial }) => trial?.otherSize === undefined);
+  const calls = Math.round(usual.reduce((sum, run) => sum + run.calls, 0) / usual.length);
   return calls > callsPerSeedMax ? message('seeds-too-costly', { calls, limit: callsPerSeedMax }) : undefined;
 }

@@ -26,6 +26,8 @@ export interface SimRun {
   readonly seed: number;
   /** A reference model is to be judged by its history alone, like a program that hides its state. */
   readonly hidesState?: true;
+  /** The seed has the size that it has in `sim`. Otherwise it has the program's usual one. */
+  readonly variesSize?: true;
   /** If it is stored, it is stored whole. */
   readonly skipsShrinking?: true;
   /** Present if real processes can take over. */

@@ -32,6 +32,8 @@ export interface PlannedTrial {
   readonly simulated: TrialOptions;
   /** What a random run consists of in virtual time. */
   readonly seeds?: SeedRange;
+  /** Some of those may have another size. */
+  readonly variesSize?: true;
 }
 
 const defaultSeeds: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
@@ -176,6 +178,7 @@ function randomTrials(
       ...(runtime === 'auto' && at === 0 && { needsBoth: true }),
       simulated: optionsOf(seed, own.random?.faults),
       seeds: { first: (seed * seedsPerSeed) % seedLimit, count: simulatedSeeds },
+      ...(random.variesSize === true && { variesSize: true }),
     }));
 }
 

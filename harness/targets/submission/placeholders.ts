@@ -63,6 +63,14 @@ export function hasPeerPlaceholder(texts: readonly string[]): boolean {
   return texts.some((text) => namesIn(text).some((name) => peerPlaceholders.has(name)));
 }
 
+/** Whether each node is given the addresses of all its peers, and no list in the manifest fixes their number. */
+export function takesPeerList(manifest: Manifest): boolean {
+  const { run, stdin = '', env = {}, ports, processes } = manifest;
+  const names = [...run, stdin, ...Object.values(env)].flatMap(namesIn);
+  const isListed = names.some((name) => /^(peer|all)/.test(name) && name !== 'peerPort');
+  return isListed && ports === undefined && processes === undefined;
+}
+
 /** One message for each unknown placeholder. Options are checked only if `optionNames` is given. */
 export function placeholderProblems(
   text: string,

@@ -26,7 +26,7 @@ import { submissionDeployment } from './deployment.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf, rejectDerivedPorts } from './network.ts';
 import { baseModelNamed, noModel } from './noModel.ts';
-import { leaderNumber } from './placeholders.ts';
+import { leaderNumber, takesPeerList } from './placeholders.ts';
 import { installationOf } from './installation.ts';
 import { stateSourceOf } from './state.ts';
 import { adapterFile, hasOwnOverlay, requireSandboxable } from './trust.ts';
@@ -80,7 +80,7 @@ export function submissionTarget(
     startupMs,
     state: stateSourceOf(manifest, adapter),
     offered: offeredBy(manifest),
-    ...(manifest.random?.faults && { onlyFaults: manifest.random.faults }),
+    ...campaignTraitsOf(manifest),
     profile,
     workloadFor(_, builtIn) {
       if (baseModel === noModel) throw new UsageError(message('function.no-model', { name: manifest.name }));
@@ -104,6 +104,18 @@ export function submissionTarget(
     preflight: (run, plan, paths) => submissionPreflight(submission, run, plan, paths),
     assumptions,
     warnings: (config) => [...assumptions, ...warningsOf(manifest, config, network)],
+  };
+}
+
+/** `random` marks an assignment, whose statement decides the size and whose rubric decides the tests. */
+function campaignTraitsOf(
+  manifest: Manifest,
+): Pick<SystemUnderTest, 'onlyFaults' | 'countsPeers' | 'hasOpeningTests'> {
+  const { random, nodes } = manifest;
+  if (random !== undefined) return random.faults === undefined ? {} : { onlyFaults: random.faults };
+  return {
+    hasOpeningTests: true,
+    ...(nodes === undefined && takesPeerList(manifest) && { countsPeers: true }),
   };
 }
 

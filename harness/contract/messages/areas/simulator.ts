@@ -277,6 +277,34 @@ export const simulatorMessages = {
     es: () =>
       '--fail-fast solo se aplica a una campaña de semillas aleatorias: omítelo con --test y --replay',
   }),
+  'budget-needs-campaign': entry({
+    en: () =>
+      '--budget applies only to a whole campaign of random seeds: omit it with --test, --replay and --shard. To share a search among machines, give each its own --seed',
+    es: () =>
+      '--budget solo se aplica a una campaña entera de semillas aleatorias: omítelo con --test, --replay y --shard. Para repartir una búsqueda entre máquinas, da a cada una su propia --seed',
+  }),
+  'stopped-within-budget': entry<{ count: number }>({
+    en: ({ count }) =>
+      `stopped before the budget was used up, after ${count === 1 ? 'a failure' : `${count} failures`}`,
+    es: ({ count }) =>
+      `se detuvo antes de agotar el tiempo, tras ${count === 1 ? 'un fallo' : `${count} fallos`}`,
+  }),
+  'size-skipped': entry<Texts<'nodes' | 'why'>>({
+    en: ({ nodes, why }) =>
+      `no seed ran on ${nodes} nodes, where the program does not work even without faults (--nodes ${nodes} shows it): ${why}`,
+    es: ({ nodes, why }) =>
+      `ninguna semilla usó ${nodes} nodos, con los que el programa no funciona ni siquiera sin fallos (--nodes ${nodes} lo muestra): ${why}`,
+  }),
+  'size-unstated': entry<Texts<'nodes'>>({
+    en: ({ nodes }) =>
+      `the program was also run on ${nodes} nodes, because it takes a list of peers and submission.json states no size. If it is meant only for three, add "nodes": 3`,
+    es: ({ nodes }) =>
+      `el programa también se ejecutó en ${nodes} nodos, porque recibe una lista de pares y submission.json no indica un tamaño. Si solo está pensado para tres, añade "nodes": 3`,
+  }),
+  'graded-on-other-size': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `This seed had ${nodes} nodes, because submission.json states no "nodes".`,
+    es: ({ nodes }) => `Esta semilla tuvo ${nodes} nodos, porque submission.json no indica "nodes".`,
+  }),
   'enough-failures': entry<Texts<'failures' | 'seeds'>>({
     en: ({ failures, seeds }) => `stopped after ${failures} failures; --seeds ${seeds} runs every seed`,
     es: ({ failures, seeds }) =>

@@ -16,6 +16,14 @@ export const untestedMessages = {
     en: ({ count, planned }) => `${count} of the ${planned} planned situations`,
     es: ({ count, planned }) => `${count} de las ${planned} situaciones previstas`,
   }),
+  'untested-sizes': entry<Texts<'sizes'>>({
+    en: ({ sizes }) => `clusters of ${sizes} nodes`,
+    es: ({ sizes }) => `clústeres de ${sizes} nodos`,
+  }),
+  'to-test-fixed-sizes': entry({
+    en: () => 'another submission.json, whose "nodes" and lists have that size',
+    es: () => 'otro submission.json, con "nodes" y listas de ese tamaño',
+  }),
   'to-test-situations': entry({
     en: () => 'a longer --time-limit',
     es: () => 'un --time-limit mayor',

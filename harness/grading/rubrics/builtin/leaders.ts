@@ -113,7 +113,12 @@ const withTests = (rubric: Rubric, more: typeof raftTests): Rubric => ({
   ),
 });
 
-export const raft = withTests(rubricOf('raft', 'Raft', underFaults(15, 20)), raftTests);
+const raftFaults = underFaults(15, 20);
+
+export const raft = withTests(
+  rubricOf('raft', 'Raft', { ...raftFaults, random: { ...raftFaults.random, variesSize: true } }),
+  raftTests,
+);
 export const leaderFollower = rubricOf(
   'leader-follower',
   { en: 'Leader-follower replication', es: 'Líder y seguidores' },

@@ -1,0 +1,50 @@
+/**
+ * The directed tests with which a program's default campaign begins. They find at once some mistakes that take random seeds long,
+ * but together they cost as much as a dozen seeds, and most mistakes show in the first seed. So they alternate with the first seeds.
+ */
+import type { System } from '../contract/system.ts';
+import { testsFor } from '../directed/applicable.ts';
+import { traitsOf } from '../engine/applicableTests.ts';
+import { simRuntime } from '../simulator/abilities.ts';
+import { flagArgs } from '../text/flags.ts';
+import { describesRun, type CampaignOptions } from './campaign.ts';
+import type { SeedRange } from './result.ts';
+import type { Campaign } from './trials/trialPlan.ts';
+
+/** With one of these, the user has chosen the operations or the faults, which a directed test would replace. */
+const narrowingFlags = [
+  'profile',
+  'workload',
+  'concurrency',
+  'rate',
+  'faults',
+  'faultInterval',
+  'tornWrites',
+  'schedule',
+] as const;
+
+/** All tests have run before this many seeds have. */
+const openingSeeds = 8;
+
+/** By the seed before which they run, and which gives them their timing. */
+export type OpeningTests = ReadonlyMap<number, readonly string[]>;
+
+/** `all` are the seeds of the whole campaign, so that its shards share the tests. A single seed is asked for to repeat it. */
+export function openingTestsOf(
+  { target }: Campaign<System>,
+  options: CampaignOptions,
+  all: SeedRange,
+): Map<number, readonly string[]> {
+  if (target.hasOpeningTests !== true || all.count === 1 || !isDefault(options)) return new Map();
+  const names = testsFor(traitsOf(target, simRuntime)).map(({ name }) => name);
+  const each = Math.ceil(names.length / Math.min(all.count, openingSeeds));
+  const bySeed = new Map<number, readonly string[]>();
+  for (let turn = 0; turn * each < names.length; turn++)
+    bySeed.set(all.first + turn, names.slice(turn * each, (turn + 1) * each));
+  return bySeed;
+}
+
+function isDefault(options: CampaignOptions): boolean {
+  const isNarrowed = flagArgs(options, narrowingFlags).length > 0 || describesRun(options);
+  return options.hasDefaultTimeLimit === true && !isNarrowed;
+}
