@@ -33,14 +33,10 @@ function fits(habit: Habit, claim: Claim): boolean {
   return habit.fits?.(claim) ?? true;
 }
 
-/** Whether one program can have all these habits, and the faults do to it what they say. */
+/** Whether one program can have all these habits. */
 function goTogether(chosen: readonly Habit[]): boolean {
-  const names = chosen.map(({ name }) => name);
   const groups = chosen.flatMap(({ group }) => group ?? []);
-  return (
-    new Set(groups).size === groups.length &&
-    !chosen.some(({ unfaithfulFault }) => unfaithfulFault && names.includes(unfaithfulFault.withHabit))
-  );
+  return new Set(groups).size === groups.length;
 }
 
 /** Consecutive numbers take the table's habits in turn, and add others by chance. */

@@ -10,13 +10,17 @@ import { runsInProcess, tryCommand, trySeeds, type Finding } from './trial.ts';
 
 const simulated = { runtime: 'virtual', isSandboxed: false, length: 2 } as const;
 
-/** The first drawn combinations that together have every habit which needs no further process. */
+/** A few drawn combinations that together have every habit which needs no further process. Each adds as many as it can. */
 function coveringCombinations(): readonly Combination[] {
+  const drawn = habits.map((_, number) => drawCombination(number, simulated)).filter(runsInProcess);
+  const missing = new Set(drawn.flatMap((combination) => combination.habits));
+  const gainOf = (combination: Combination): number =>
+    combination.habits.filter((name) => missing.has(name)).length;
   const chosen: Combination[] = [];
-  for (const [number, { name }] of habits.entries()) {
-    const combination = drawCombination(number, simulated);
-    const isCovered = chosen.some((other) => other.habits.includes(name));
-    if (!isCovered && runsInProcess(combination)) chosen.push(combination);
+  while (missing.size > 0) {
+    const best = drawn.reduce((one, other) => (gainOf(other) > gainOf(one) ? other : one));
+    for (const name of best.habits) missing.delete(name);
+    chosen.push(best);
   }
   return chosen;
 }
@@ -58,9 +62,17 @@ describe('a correct store with ordinary habits', function () {
     it(`is not accused: ${titleOf(combination)}`, async () => assertNotAccused(await trySeeds(combination)));
 
   it('is not accused if its followers agree only after a slow election', async () => {
-    const combination = drawCombination(206, { ...simulated, length: 1 });
-    assert.ok(combination.habits.includes('slow-elections'));
-    assertNotAccused(await trySeeds({ ...combination, seed: 1281 }));
+    const slow = [
+      'slow-elections',
+      'lagging-application',
+      'batched-application',
+      'backs-off',
+      'few-requests',
+    ];
+    const combination = plain('log', [...slow, 'hides-leader', 'envelope', 'pid-file']);
+    const model = models.find(({ options }) => options?.['reads'] === 'any');
+    const claim = { ...combination.claim, ...model };
+    assertNotAccused(await trySeeds({ ...combination, claim, workload: 'set', seed: 1281, length: 1 }));
   });
 
   it(`is not accused: ${titleOf(real)}`, async () => assertNotAccused(await tryCommand(real)));

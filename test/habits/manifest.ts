@@ -92,7 +92,7 @@ const diskFor = { nothing: 'none', kills: 'written', 'power loss': 'synced' };
 export function rulesOf(combination: Combination): JsonObject {
   const { claim, habits } = combination;
   const has = (habit: string): boolean => habits.includes(habit);
-  const server = ['node', has('daemon') ? 'daemon.mjs' : 'server.mjs'];
+  const server = ['node', has('daemon') || has('titled-daemon') ? 'daemon.mjs' : 'server.mjs'];
   return {
     model: claim.model,
     options: { ...claim.options, ...(has('all-nodes') && claim.withAllNodes) },

@@ -70,11 +70,6 @@ export interface Habit {
   readonly group?: 'wording' | 'routing';
   /** It starts further processes, so the simulator runs Node itself as an executable, which is slow. */
   readonly startsProcesses?: true;
-  /**
-   * A fault that does to it what no real machine or network would do, and the habit with which that does harm. The two are not
-   * drawn together. Remove the entry when the fault is mended.
-   */
-  readonly unfaithfulFault?: { readonly withHabit: string; readonly because: string };
 }
 
 const hasLeader = ({ protocol }: Claim): boolean => protocol === 'log';
@@ -113,6 +108,7 @@ export const habits: readonly Habit[] = [
   { name: 'wall-clock', does: 'orders writes by the wall clock', fits: (claim) => !hasLeader(claim) && !claim.survivesClockSkew },
   { name: 'all-nodes', does: 'acknowledges a write only when all nodes have it', fits: (claim) => claim.withAllNodes !== undefined },
   { name: 'backs-off', does: 'leaves a peer alone for 2 s after a message to it failed' },
+  { name: 'checks-by-connecting', does: 'sends nothing to a peer that failed until a connection to it opens, and closes that unused' },
   { name: 'compressed-messages', does: 'compresses the messages between nodes' },
   { name: 'ends-with-connection', does: 'opens a connection for each message to a peer, and marks its end by closing' },
 
@@ -120,10 +116,9 @@ export const habits: readonly Habit[] = [
   { name: 'rewrites-its-file', does: 'now and then writes its journal anew, and renames it into place', fits: hasFiles },
   { name: 'saves-at-shutdown', does: 'writes its data only 0.3 s after SIGTERM, so its manifest allows stops but no kills', fits: (claim) => claim.survives === 'kills' },
   { name: 'pid-file', does: 'refuses to start while the process in its pid file is running' },
-  { name: 'start-script', does: 'is started by a shell script, as its child', startsProcesses: true,
-    unfaithfulFault: { withHabit: 'saves-at-shutdown', because: '`stop` kills the server as soon as the shell has ended' } },
-  { name: 'daemon', does: 'detaches itself from the command that starts it', startsProcesses: true,
-    unfaithfulFault: { withHabit: 'saves-at-shutdown', because: '`stop` kills a daemon without sending it SIGTERM' } },
+  { name: 'start-script', does: 'is started by a shell script, as its child', startsProcesses: true },
+  { name: 'daemon', does: 'detaches itself from the command that starts it', startsProcesses: true },
+  { name: 'titled-daemon', does: 'detaches itself, and overwrites its environment with a process title', startsProcesses: true },
 ];
 
 /** The store's one wrong switch: it acknowledges every third update without executing it. */

@@ -12,6 +12,8 @@ const agent = new http.Agent({ keepAlive: true });
 const handlers = new Map();
 /** When each unreachable peer may be tried again. */
 const retryAt = new Map();
+/** The peers whose last message failed. */
+const suspects = new Set();
 
 function encode(message) {
   const bytes = Buffer.from(JSON.stringify(message));
@@ -60,11 +62,30 @@ function exchange(url, bytes, timeoutMs) {
   });
 }
 
+/** Resolves to whether a connection opens. Nothing is sent on it. */
+function accepts(url, timeoutMs) {
+  const { hostname, port } = new URL(url);
+  return new Promise((resolve) => {
+    const socket = net.connect({ host: hostname, port: Number(port) });
+    const end = (isOpen) => {
+      clearTimeout(timer);
+      socket.destroy();
+      resolve(isOpen);
+    };
+    const timer = setTimeout(end, timeoutMs, false);
+    socket.on('connect', () => end(true));
+    socket.on('error', () => end(false));
+  });
+}
+
 /** Resolves to the reply, or to undefined. The peer may have acted on the message either way. */
 export async function ask(peer, type, message, timeoutMs = 400) {
   if (performance.now() < (retryAt.get(peer) ?? 0)) return undefined;
+  if (suspects.has(peer) && !(await accepts(peerUrls.get(peer), timeoutMs))) return undefined;
+  suspects.delete(peer);
   const reply = await exchange(peerUrls.get(peer), encode({ type, from: id, message }), timeoutMs);
   if (reply?.length > 0) return decode(reply);
+  if (has('checks-by-connecting')) suspects.add(peer);
   if (has('backs-off')) retryAt.set(peer, performance.now() + backOffMs);
   return undefined;
 }
