@@ -201,7 +201,7 @@ describe('a cluster of processes', () => {
     const link = { kind: 'link', from: n1, to: n2 } as const;
     await cluster.perform([{ ...link, rule: { ...openLink, mode: 'refuse' } }]);
     assert.equal((await relay(cluster)).error, 'ECONNREFUSED');
-    await cluster.perform([{ ...link, rule: { ...openLink, mode: 'drop' } }]);
+    await cluster.perform([{ ...link, rule: { ...openLink, resetRatio: 1 } }]);
     assert.equal((await relay(cluster)).error, 'ECONNRESET');
     await cluster.perform([{ ...link, rule: openLink }]);
     assert.equal((await relay(cluster)).id, '2');

@@ -97,12 +97,13 @@ describe('the message log of a real run', () => {
   it('tells what faults did', async () => {
     const link = await open(new RecordingServer(() => null));
     await link.rule(a, { mode: 'hold' });
-    link.client().post('1');
+    const client = link.client();
+    client.post('1');
     await eventually('the hold', () => link.traffic(a).held === 1);
     await link.rule(a, { duplicateRatio: 1 });
     await eventually('both copies', () => link.server.requests.length === 2);
     await link.rule(a, { mode: 'drop' });
-    link.client().post('2');
+    client.post('2');
     await eventually('the drop', () => link.traffic(a).dropped === 1);
     const { records } = await logged();
     assert.deepEqual(fates(records), [
