@@ -14,6 +14,7 @@ import { ProgramSimulator, type ProgramSetup } from '../guests/simulateProgram.t
 import type { VirtualProgram } from '../guests/transport.ts';
 import { dataDirectory } from '../guests/virtualProcess.ts';
 import { Watchdog } from '../guests/watchdog.ts';
+import { isSteady } from '../simulator/latency.ts';
 import { quietPersonality } from '../simulator/personality.ts';
 import type { CallLimit, RunSetup, Simulated } from '../simulator/simulation.ts';
 import { Trace } from '../simulator/trace.ts';
@@ -96,7 +97,8 @@ export async function programSubject(
       }
     },
     async simulate(each, trace, onNote) {
-      const run = runnerOf(each, { sampling: 'reported' });
+      const hasSteadyNetwork = isSteady(each.personality.network.latency);
+      const run = runnerOf(each, { sampling: 'reported', hasSteadyNetwork });
       const onStep = onNote && noteTaker(each.config.seed, run, onNote);
       const simulated = await simulate(each, { ...runSetupOf(each, run), trace, onStep });
       // No earlier run has shown that the program starts. The run's clock stands still until it has.

@@ -128,6 +128,10 @@ const since = {
   'all-wall-clocks': 4,
   /** Some seeds of a program that elects by majority have four or five nodes (campaign/sizes.ts). */
   'varied-sizes': 4,
+  /** A run goes on to see whether followers ever commit, and whether elections without a fault continue (run/progress). */
+  'liveness-warnings': 4,
+  /** Every run of a server is abandoned in a storm that lasts, and not only a graded one (guests/storm.ts). */
+  'lasting-storms': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

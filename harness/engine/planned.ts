@@ -33,7 +33,10 @@ function rejoinMsOf({ target, config }: Pick<Plan, 'target' | 'config'>): number
 /** `clients` overrides how the target's clients behave. */
 export function runnerOf(
   plan: Plan,
-  clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead' | 'isLive'> = {},
+  clients: Pick<
+    RunnerOptions,
+    'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead' | 'isLive' | 'hasSteadyNetwork'
+  > = {},
 ): PlannedRun {
   const { target, config, model, workload, hasLiteralFaults = false, stalls, awaitsCatchUp, revision } = plan;
   const { state } = target;

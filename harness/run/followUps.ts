@@ -10,9 +10,10 @@ import { edgeCases } from './edgeCases.ts';
 import type { FinishedRun, FollowUp, Step } from './followUp.ts';
 import { lateWrites } from './lateWrites.ts';
 import { missedReads } from './missedReads.ts';
-import { catchUp } from './progress/catchUp.ts';
+import { catchUp, firstCommitMs } from './progress/catchUp.ts';
 import { finalDemand } from './progress/finalDemand.ts';
 import { canCutFollower } from './progress/missedWrite.ts';
+import { steadyLeader, steadyLeaderMs } from './progress/steadyLeader.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
 import { cutsEachNode, replicaReads } from './replicaReads.ts';
 import { surveyMs } from './replicaSurvey.ts';
@@ -29,6 +30,7 @@ const followUps: readonly FollowUp[] = [
   finalDemand,
   viewProbe,
   catchUp,
+  steadyLeader,
   edgeCases,
 ];
 
@@ -45,7 +47,7 @@ export function followUpsMs(
   const replicasMs = behindProxy && surveyMs(timings) + finalReadsTimeoutMs + behindProxy.deadlineMs;
   const demandMs = stalls?.atEnd === undefined ? 0 : 2 * progress.limitMs;
   const withoutMs = isProxied && cutsEachNode(options) ? readsWithoutMs(config.nodes, timings) : 0;
-  const progressMs = demandMs + catchUpMs;
+  const progressMs = demandMs + (catchUpMs === 0 ? 0 : catchUpMs + firstCommitMs + steadyLeaderMs);
   const edgeCasesMs = options.asksEdgeCases === true ? finalReadsTimeoutMs : 0;
   // Missed reads, late writes and the view's probe each get the time of the final reads.
   return (

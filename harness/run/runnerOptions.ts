@@ -51,6 +51,8 @@ export interface RunnerOptions {
    * - a node's status may correct the leader that it named for a term.
    */
   readonly isLive?: boolean;
+  /** Set if the simulated network of a user's program delays no message for long, unless a fault does. */
+  readonly hasSteadyNetwork?: boolean;
   /** Set only in virtual time. */
   readonly stalls?: StallSearch | undefined;
 }

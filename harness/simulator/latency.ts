@@ -21,6 +21,11 @@ const exponential = [
 
 const tailFactor = 20;
 
+/** Whether its delays stay far below the usual timeouts of elections. */
+export function isSteady({ meanUs, tailRatio }: Latency): boolean {
+  return meanUs <= 5_000 && tailRatio === 0;
+}
+
 /** Samples a latency of at least one microsecond: network and disk operations always take time. */
 export function sampleUs(latency: Latency, prng: Prng): number {
   const quantile = exponential[prng.int(0, exponential.length)] ?? 0;

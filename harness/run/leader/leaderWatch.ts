@@ -72,6 +72,10 @@ export class LeaderWatch {
   /** The number of leader changes, by the source that shows the most, and of reported terms with a leader. */
   changes = 0;
   elections = 0;
+  /** A leader has accepted a write and then lost its term, with no fault in between. */
+  hadCalmElection = false;
+  /** The stated leader has accepted a write since the last fault. */
+  private hasServedInCalm = false;
   private changesByTerm = 0;
   private readonly byStatus = new Succession();
   private readonly byWrites = new Succession();
@@ -215,6 +219,7 @@ export class LeaderWatch {
   /** Receives the outcome of one attempt to write. */
   onWrite(node: NodeId, isAccepted: boolean): void {
     const { writers, isCalm, options } = this;
+    this.hasServedInCalm ||= isAccepted && isCalm && node === this.stated;
     // A proxy does not tell which node served a request.
     if (options.trust === 'certain' || !options.nodes().includes(node)) return;
     if (isAccepted) writers.onAccepted(node, isCalm);
@@ -234,6 +239,7 @@ export class LeaderWatch {
   setCalm(isCalm: boolean): void {
     this.isCalm = isCalm;
     if (isCalm) return;
+    this.hasServedInCalm = false;
     this.writers.onFault();
     this.byStatus.onFault();
     this.byWrites.onFault();
@@ -307,6 +313,7 @@ export class LeaderWatch {
     // The route may have reported the first election already.
     if (this.stated !== null || this.elections === 0) this.elections++;
     if (this.statedTerm !== null && isNew) this.changesByTerm++;
+    this.hadCalmElection ||= this.hasServedInCalm;
     this.isDisowned = false;
     this.contradictions = 0;
     this.stated = node;

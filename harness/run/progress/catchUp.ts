@@ -7,11 +7,12 @@
  */
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { message } from '../../contract/messages/index.ts';
+import { applies } from '../../contract/revisions.ts';
 import { exitWarning } from '../../faults/faultReports.ts';
 import { scriptStep, type FinishedRun, type Step } from '../followUp.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
 import type { Waits } from '../waits.ts';
-import { commitGauge, showsOneCommit } from './commitGauge.ts';
+import { commitGauge, showsOneCommit, unfollowedCommit } from './commitGauge.ts';
 import { copyGauge, newKeyGauge, type OnBlind } from './copyGauge.ts';
 import { hasChangedMembers, hasWholeRoster } from './finalDemand.ts';
 import type { Gauge, Lag } from './lag.ts';
@@ -33,6 +34,8 @@ const extraWrites = 3;
 const pacesPerWrite = 4;
 /** One for the run's own writes, and one for a write that a follower is made to miss. */
 const stepsMax = 2;
+/** The longest wait for a follower's commit index to rise for the first time. */
+export const firstCommitMs = 60_000;
 
 /** The longest that it takes, or 0 if it is not demanded. A node that is still getting further by then is not accused. */
 export function catchUpMs(
@@ -43,19 +46,23 @@ export function catchUpMs(
   return stepsMax * 2 * patienceMs({ progress, stalls }, Infinity);
 }
 
-export function* catchUp(run: FinishedRun): Iterable<Step> {
+export function* catchUp(run: FinishedRun, { revision }: RunnerOptions): Iterable<Step> {
   const { history, roster, progress } = run;
-  const { caveats } = progress;
+  const { caveats, watch } = progress;
   // undemanded.ts and finalDemand.ts say why it is not demanded.
   if (run.catchUpMs === 0 || progress.stall !== undefined || !progress.isDemandedOf(roster.nodes)) return;
   if (hasChangedMembers(history)) return void caveats.push(message('catch-up-after-change'));
   if (!hasWholeRoster(history)) return void caveats.push(message('catch-up-after-problem'));
   // Such a run lacks the evidence for a pass.
   if (faultEventsIn(history).some((event) => event.kind === 'recovery-write' && !event.ok)) return;
+  const isUnfollowed =
+    applies('liveness-warnings', revision) && unfollowedCommit(watch, roster.nodes) !== undefined;
+  if (isUnfollowed) yield* stepOf(run, awaitFirstCommit(run), firstCommitMs);
   let isBlind = false;
-  const onBlind: OnBlind = (why = message('catch-up-unseen')) => {
+  const onBlind: OnBlind = (why) => {
     isBlind = true;
-    if (roster.nodes.length > 1 && !showsOneCommit(progress.watch, roster.nodes)) caveats.push(why);
+    if (roster.nodes.length < 2 || showsOneCommit(watch, roster.nodes)) return;
+    if (why !== undefined || !isUnfollowed) caveats.push(why ?? message('catch-up-unseen'));
   };
   const byCommit = commitGauge(progress, roster.nodes);
   const gauge = byCommit ?? copyGauge(run, onBlind);
@@ -72,9 +79,8 @@ export function* catchUp(run: FinishedRun): Iterable<Step> {
 }
 
 /** The script as one step, with a caveat if the step's time runs out first. */
-function* stepOf(run: FinishedRun, script: Waits): Iterable<Step> {
+function* stepOf(run: FinishedRun, script: Waits, limitMs = run.catchUpMs / stepsMax): Iterable<Step> {
   const { port, progress } = run;
-  const limitMs = run.catchUpMs / stepsMax;
   let hasEnded = false;
   function* whole(): Waits {
     yield* script;
@@ -92,6 +98,22 @@ function* stepOf(run: FinishedRun, script: Waits): Iterable<Step> {
     waitsFor?.what === 'catch-up'
       ? message('catch-up-unfinished', { node: waitsFor.node, seconds })
       : message('catch-up-reads-unfinished', { seconds }),
+  );
+}
+
+/** A short run may have ended before any follower learnt of a commit, so they get a few more writes before the warning. */
+function* awaitFirstCommit({ progress, roster }: FinishedRun): Waits {
+  const { watch, paceMs, caveats } = progress;
+  const lag = (): ReturnType<typeof unfollowedCommit> => unfollowedCommit(watch, roster.nodes);
+  const waitMs = Math.min(paceMs, firstCommitMs / (extraWrites * (pacesPerWrite + 2)));
+  let writes = 0;
+  for (let round = 0; round < extraWrites; round++) {
+    if ((yield* progress.awaitService(roster.nodes, pacesPerWrite * waitMs)) !== undefined) writes++;
+    yield* watch.until(() => lag() === undefined, waitMs);
+    if (lag() === undefined) return;
+  }
+  caveats.push(
+    writes === extraWrites ? message('followers-never-commit', lag()!) : message('commit-never-rose'),
   );
 }
 

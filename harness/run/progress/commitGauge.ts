@@ -39,6 +39,22 @@ export function commitGauge(
   };
 }
 
+/** The lowest and the highest commit index, if they differ although none has been seen to rise at a follower. */
+export function unfollowedCommit(
+  { views, showsFollowersCommit }: ClusterWatch,
+  nodes: readonly NodeId[],
+): { node: NodeId; commit: number; otherNode: NodeId; target: number } | undefined {
+  const shown = nodes
+    .flatMap((node) => {
+      const commit = views.get(node)?.commit;
+      return commit === undefined ? [] : [{ node, commit }];
+    })
+    .sort((one, other) => one.commit - other.commit);
+  const [lowest, highest] = [shown[0], shown.at(-1)];
+  if (showsFollowersCommit || lowest === undefined || lowest.commit === highest!.commit) return undefined;
+  return { ...lowest, otherNode: highest!.node, target: highest!.commit };
+}
+
 /** Whether all nodes show the same commit index, as they do in a run that was too short for it to rise. */
 export function showsOneCommit({ views }: ClusterWatch, nodes: readonly NodeId[]): boolean {
   const commits = new Set(nodes.map((node) => views.get(node)?.commit));

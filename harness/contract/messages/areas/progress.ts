@@ -1,7 +1,7 @@
 /** What the checks of progress could not decide, or did not demand (harness/run/progress). */
 import { entry, type Texts } from '../message.ts';
 
-/** A check gave up in one run. A campaign shows each of these once, for the first of its seeds. */
+/** A check gave up in one run, or found something short of a violation. A campaign shows each of these once, for the first of its seeds. */
 export const gaveUpMessages = {
   'catch-up-unproven': entry<Texts<'node' | 'seconds' | 'detail'>>({
     en: ({ node, seconds, detail }) =>
@@ -62,6 +62,24 @@ export const gaveUpMessages = {
       "progress was not checked, so a stall could go unnoticed: the system did not accept a first write. Check that it starts in time, and accepts a key that starts with 'probe'",
     es: () =>
       "no se comprobó el progreso, así que un estancamiento podría pasar inadvertido: el sistema no aceptó una primera escritura. Comprueba que arranca a tiempo y que acepta una clave que empieza por 'probe'",
+  }),
+  'followers-never-commit': entry<Texts<'node' | 'commit' | 'otherNode' | 'target'>>({
+    en: ({ node, commit, otherNode, target }) =>
+      `followers never commit, as far as their state shows: no follower's commit index was seen to rise, and ${node} is at ${commit} while ${otherNode} has reached ${target}. Check that a follower adopts the commit index that its leader sends`,
+    es: ({ node, commit, otherNode, target }) =>
+      `según su estado, los seguidores nunca confirman entradas: no se vio subir el índice de commit de ninguno, y ${node} está en ${commit} mientras que ${otherNode} ha llegado a ${target}. Comprueba que un seguidor adopta el índice de commit que envía su líder`,
+  }),
+  'commit-never-rose': entry({
+    en: () =>
+      "could not check that followers commit: no follower's commit index was seen to rise, and too few further writes succeeded. Check why the healed cluster does not accept them",
+    es: () =>
+      'no se pudo comprobar que los seguidores confirman entradas: no se vio subir el índice de commit de ninguno, y se aceptaron muy pocas escrituras más. Comprueba por qué el clúster ya recuperado no las acepta',
+  }),
+  'leader-unsteady': entry<Texts<'elections' | 'seconds'>>({
+    en: ({ elections, seconds }) =>
+      `leaders keep changing without any fault: the healed cluster elected ${elections} in a row within ${seconds} s. Check that each heartbeat resets the election timer, that a leader does not time out itself, and that the timeout spans several heartbeats`,
+    es: ({ elections, seconds }) =>
+      `los líderes cambian una y otra vez sin ningún fallo: el clúster ya recuperado eligió ${elections} seguidos en ${seconds} s. Comprueba que cada latido reinicia el temporizador de elección, que al líder no le vence el suyo y que el tiempo de espera abarca varios latidos`,
   }),
   'backlog-without-snapshot': entry<Texts<'writes'>>({
     en: ({ writes }) =>
