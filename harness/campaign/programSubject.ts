@@ -2,8 +2,9 @@
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { Op } from '../contract/event.ts';
 import { functionNamed } from '../contract/functionName.ts';
-import { distinct, joined, message, phraseOf, withCoded } from '../contract/messages/index.ts';
+import { distinct, joined, message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { InternalFailure } from '../contract/results.ts';
+import { applies } from '../contract/revisions.ts';
 import { ProgramError } from '../contract/exit.ts';
 import { simulateOnModel } from '../targets/reference/functionOnModel.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
@@ -24,9 +25,10 @@ import { timedProfiles } from './trials/profiles.ts';
 import { modelSetupOf, runSetupOf } from './trials/trial.ts';
 import { runnerOf } from '../engine/planned.ts';
 import type { CampaignOptions } from './campaign.ts';
-import { openProgram, rethrowUnsupported } from './programCampaign.ts';
+import { isSlow, openProgram, rethrowUnsupported } from './programCampaign.ts';
 import { referenceSubject, type SimSubject } from './serve.ts';
 import { noteTaker } from './slowSeeds.ts';
+import { afterFirstRun, forFirstRun, stormLimitOf, type FirstRun } from './stormLimits.ts';
 
 export interface ProgramSubject extends SimSubject {
   /** Simulates any kind of run, such as a benchmark's load. */
@@ -41,8 +43,8 @@ const firstRun = { rate: 4, timeLimit: 15, entries: [] } as const;
 
 /** Until `closeProgram`, a process runs a single program, whatever the options of its campaigns. The key is its `isNative`. */
 const simulators = new Map<boolean | undefined, ProgramSimulator>();
-/** Those in which the program has been seen to work. */
-const working = new Set<ProgramSimulator>();
+/** Those in which the program has had its first run. */
+const working = new Map<ProgramSimulator, FirstRun>();
 let watchdog: Watchdog | undefined;
 /** No user's code has run in this process, as an adapter does, or within reach of it. */
 let isUntouched = true;
@@ -75,12 +77,17 @@ export async function programSubject(
     }
   };
 
+  const hasOwnLimits = callLimit !== undefined || planTrial(campaign, 0).config.maelstrom !== undefined;
+  const usual = hasOwnLimits ? undefined : stormLimitOf(isSlow({ campaign, program }));
   if (!isFunction && !working.has(simulator)) {
-    await requireWorking(campaign, (plan, setup) =>
-      simulate(plan, { ...setup, callLimit, excessMessagesMax: 0 }),
+    const limits = { callLimit, excessMessagesMax: 0, stormLimit: usual && forFirstRun(usual) };
+    working.set(
+      simulator,
+      await requireWorking(campaign, (plan, setup) => simulate(plan, { ...setup, ...limits })),
     );
-    working.add(simulator);
   }
+  const first = (usual && working.get(simulator)) ?? {};
+  const stormLimit = usual && afterFirstRun(usual, first);
   return {
     campaign,
     options,
@@ -100,10 +107,12 @@ export async function programSubject(
       const hasSteadyNetwork = isSteady(each.personality.network.latency);
       const run = runnerOf(each, { sampling: 'reported', hasSteadyNetwork });
       const onStep = onNote && noteTaker(each.config.seed, run, onNote);
-      const simulated = await simulate(each, { ...runSetupOf(each, run), trace, onStep });
+      const isLimited = applies('lasting-storms', each.revision);
+      const setup = { ...runSetupOf(each, run), trace, onStep, ...(isLimited && { stormLimit }) };
+      const simulated = await simulate(each, setup);
       // No earlier run has shown that the program starts. The run's clock stands still until it has.
       if (isFunction && simulated.failure?.timeNs === 0) throw startError(simulated.failure, simulated);
-      return withEveryFailure(simulated, run);
+      return withEveryFailure(isLimited ? withStorm(simulated, first.storm) : simulated, run);
     },
   };
 }
@@ -118,6 +127,14 @@ export async function functionSubject(options: CampaignOptions): Promise<SimSubj
       simulatedFunction(plan.testFunction!)
         .then((test) => simulateOnModel(modelSetupOf(plan, trace), test, watching))
         .catch((error: unknown) => rethrowUnsupported(error, options)),
+  };
+}
+
+function withStorm(simulated: Simulated, storm: Phrase | undefined): Simulated {
+  if (storm === undefined || simulated.storm !== undefined) return simulated;
+  return {
+    ...simulated,
+    caveats: [...(simulated.caveats ?? []), message('storm-without-faults', { storm })],
   };
 }
 
@@ -151,7 +168,7 @@ export async function closeProgram(): Promise<boolean> {
 async function requireWorking(
   campaign: SimSubject['campaign'],
   simulate: (plan: TrialPlan, setup: RunSetup) => Promise<Simulated>,
-): Promise<void> {
+): Promise<FirstRun> {
   const { target } = campaign;
   const profiles = [...campaign.profiles, ...timedProfiles].filter((one) => timedProfiles.includes(one));
   const settings = { ...campaign.settings, ...firstRun };
@@ -165,11 +182,13 @@ async function requireWorking(
   const preflight = target.preflight?.(setup.run, plan, runPaths('.'));
   const isEnough = preflight?.isSatisfied ?? hasServedTwoKinds;
   const simulated = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run, isEnough });
-  const { history, failure, isOverCallLimit, storm } = simulated;
-  if (isOverCallLimit || storm !== undefined) return;
+  const { history, failure, isOverCallLimit, storm, workingRate = 0 } = simulated;
+  if (storm !== undefined) return { storm };
+  if (isOverCallLimit) return {};
   if (failure !== null && history.length === 0) throw startError(failure, simulated);
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
   if (problem?.kind === 'api') throw new ProgramError(problem);
+  return { workingRate };
 }
 
 /** Usually an update and a read. */

@@ -33,7 +33,7 @@ import { openingTestsOf } from './openingTests.ts';
 import { addToShard, seedsOfShard } from './shards.ts';
 import { SlowSeeds } from './slowSeeds.ts';
 import { ProvenStalls } from './stallSearch.ts';
-import { FailureLimit, firstFailure } from './failureLimit.ts';
+import { anyFailures, FailureLimit, firstFailure, ofSlowPrograms } from './failureLimit.ts';
 import { hasFallback, withCaveat } from './fallback.ts';
 import { storeFirstFinding } from './findings.ts';
 import { replayScenario, type ReplayOptions } from './replay/replay.ts';
@@ -178,7 +178,7 @@ async function runCampaign(
   }
   if (enough.signal.aborted) notes.push(limit!.note(overdue === undefined ? range.count : undefined));
   if (options.signal?.aborted) notes.push(...slow.interruptions());
-  const summary = tally.summary();
+  const summary = limit?.judged(tally.summary()) ?? tally.summary();
   const caveats = [...summary.caveats, ...notes];
   const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
   if (shard === undefined) return storeFirstFinding(result, workers, options);
@@ -233,10 +233,13 @@ async function addFailoverSeed(workers: Workers, range: SeedRange, tally: Tally)
 /** Undefined if every seed runs. */
 function failureLimitOf(
   { stopsAtFailure, seeds, shard }: SimOptions,
-  { isSlow }: CampaignOptions,
+  flags: CampaignOptions,
 ): FailureLimit | undefined {
-  if (stopsAtFailure) return new FailureLimit(firstFailure);
-  return isSlow === true && seeds === undefined && shard === undefined ? new FailureLimit() : undefined;
+  const isOpenEnded = selectsProgram(flags) && seeds === undefined && shard === undefined;
+  if (stopsAtFailure) return new FailureLimit(firstFailure, isOpenEnded);
+  return isOpenEnded
+    ? new FailureLimit(flags.isSlow === true ? ofSlowPrograms : anyFailures, true)
+    : undefined;
 }
 
 export function validate(options: SimOptions): void {

@@ -130,7 +130,7 @@ const since = {
   'varied-sizes': 4,
   /** A run goes on to see whether followers ever commit, and whether elections without a fault continue (run/progress). */
   'liveness-warnings': 4,
-  /** Every run of a server is abandoned in a storm that lasts, and not only a graded one (guests/storm.ts). */
+  /** The run of a server is abandoned in a storm of requests that lasts (guests/lastingStorm.ts). */
   'lasting-storms': 4,
 } as const;
 

@@ -35,6 +35,8 @@ export interface Watcher {
   /** It has long been waiting for progress, so the state need not be sampled after each message. */
   readonly isOverdue: boolean;
   readonly waitsFor?: Wait | undefined;
+  /** The writes outside the history that have succeeded. */
+  readonly acceptedProbes?: number;
   /** Called only if the network tells the kinds of messages apart. */
   onSend(from: NodeId, to: NodeId, kind: string, isLearnt: boolean): boolean;
   onArrival(from: NodeId, to: NodeId, text: () => string): boolean;

@@ -2,6 +2,7 @@
 import type { RunConfig } from '../contract/config.ts';
 import { message } from '../contract/messages/index.ts';
 import type { RunSetup, Simulated, Simulation } from '../simulator/simulation.ts';
+import { LastingStorm } from './lastingStorm.ts';
 import { MessageLoop } from './messageLoop.ts';
 import type { StateSampler } from './stateSampler.ts';
 import { StormWatch } from './storm.ts';
@@ -14,6 +15,7 @@ const eventsPerSecondMax = 50_000;
 
 export class LimitedRun {
   readonly storms: StormWatch;
+  private readonly lasting: LastingStorm | undefined;
   private readonly loop: MessageLoop;
   private readonly simulation: Simulation;
   private readonly setup: RunSetup;
@@ -25,6 +27,7 @@ export class LimitedRun {
     this.simulation = simulation;
     this.setup = setup;
     this.storms = new StormWatch(simulation, nodes);
+    this.lasting = setup.stormLimit && new LastingStorm(simulation, setup.stormLimit, nodes);
     this.loop = new MessageLoop(simulation.scheduler, simulation.history, nodes);
     // The time limit of rounds, which watch the cluster from the start, is far beyond their end.
     this.plannedSeconds = setup.run.watcher?.isWatching === true ? 0 : config.timeLimitSeconds;
@@ -37,6 +40,7 @@ export class LimitedRun {
     network.onArrival = (from, to, content, sentUs) => {
       this.loop.onArrival(from, to, content);
       this.storms.onArrival(from, to, content, sentUs);
+      this.lasting?.onArrival(from, to, content, sentUs);
       sampler?.onArrival(from, to, content);
     };
     network.onOutput = (from, to, bytes) => sampler?.onOutput(from, to, bytes);
@@ -44,7 +48,8 @@ export class LimitedRun {
 
   /** Takes one step. Returns false instead once the run is over, or has to be abandoned. */
   step(): boolean {
-    if (this.simulation.isOver || this.loop.explanation !== undefined) return false;
+    if (this.simulation.isOver || (this.loop.explanation ?? this.lasting?.explanation) !== undefined)
+      return false;
     if (this.exceedsEventLimit() || this.exceedsCallLimit() || this.hasSeenEnough()) return false;
     if (this.storms.exceeds(this.setup.excessMessagesMax ?? Infinity)) return false;
     this.simulation.step();
@@ -52,12 +57,13 @@ export class LimitedRun {
   }
 
   /** For a run that stopped before it was over. */
-  whyAbandoned(): Pick<Simulated, 'abandoned' | 'storm' | 'isOverCallLimit'> {
-    const storm = this.storms.explanation();
+  whyAbandoned(): Pick<Simulated, 'abandoned' | 'storm' | 'isOverCallLimit' | 'workingRate'> {
+    const storm = this.lasting?.explanation ?? this.storms.explanation();
     const { count } = this.simulation.scheduler;
     return {
       abandoned: this.loop.explanation ?? storm ?? message('too-many-events', { count }),
       ...(storm !== undefined && { storm }),
+      ...(this.lasting && { workingRate: this.lasting.workingRate }),
       ...(this.exceedsCallLimit() && { isOverCallLimit: true }),
     };
   }

@@ -158,7 +158,10 @@ export class ProgramSimulator {
       calls: simulation.calls,
       ...factsOfGuests(loaded),
     };
-    return simulation.isOver ? withSamples(result, setup) : { ...result, ...limited.whyAbandoned() };
+    if (simulation.isOver) return withSamples(result, setup);
+    // A broken invariant may be what caused a storm.
+    const checked = setup.stormLimit && withSamples(result, setup);
+    return checked?.failure ? checked : { ...result, ...limited.whyAbandoned() };
   }
 
   private async load(nodes: readonly NodeId[], config: RunConfig): Promise<LoadedNode[]> {

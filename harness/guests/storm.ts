@@ -15,7 +15,7 @@ import { threadsMax } from './machine.ts';
  */
 const messagesPerLinkMax = 500;
 /** A message that arrives this late was held by a fault. It is part of a backlog, as are the few messages that it causes. */
-const backlog = { delayUs: 500_000, messagesEach: 4 };
+export const backlog = { delayUs: 500_000, messagesEach: 4 };
 
 /** The traffic between nodes in one virtual second. */
 interface Second {
@@ -74,8 +74,7 @@ export class StormWatch {
     const { hasExcess, messages, failedConnections, request } = this.second;
     if (!hasExcess) return undefined;
     if (failedConnections > messages) return message('connection-storm', { count: failedConnections });
-    const example = request === undefined ? '' : message('storm-example', { request });
-    return message('request-storm', { count: messages, example });
+    return message('request-storm', { count: messages, example: exampleOf(request) });
   }
 
   /** Returns whether the message is beyond the allowance. */
@@ -112,7 +111,11 @@ function newSecond(number: number): Second {
   };
 }
 
-function requestIn(content: unknown): string | undefined {
+export function exampleOf(request: string | undefined): Phrase {
+  return request === undefined ? '' : message('storm-example', { request });
+}
+
+export function requestIn(content: unknown): string | undefined {
   const name = content instanceof Opaque ? content.payload?.name() : undefined;
   return /^[A-Z]{3,7} \/[\w/-]{0,60}/.exec(name ?? '')?.[0];
 }

@@ -40,6 +40,7 @@ export interface RunSetup {
   readonly callLimit?: CallLimit | undefined;
   /** The run is abandoned after this many messages beyond the allowance of ../guests/storm.ts. By default, never. */
   readonly excessMessagesMax?: number | undefined;
+  readonly stormLimit?: StormLimit | undefined;
   /** The CPU time for one step of a Python or JavaScript node, in place of that in ../guests/watchdog.ts. */
   readonly stepCpuMs?: number | undefined;
   /** For the run of a test function. It is called once the cluster exists. */
@@ -55,6 +56,16 @@ export interface RunSetup {
 export interface CallLimit {
   readonly atStart: number;
   readonly perSecond: number;
+}
+
+/** The messages between nodes after which a run is abandoned (../guests/lastingStorm.ts). */
+export interface StormLimit {
+  /** What one direction of a link may carry in each virtual second. */
+  readonly perLink: number;
+  /** The same while no operation succeeds, unless it carried more while they did. */
+  readonly perLinkInOutage: number;
+  /** How many messages may go beyond either. */
+  readonly surplus: number;
 }
 
 export interface SimulationSetup extends RunSetup {
@@ -84,6 +95,8 @@ export interface Simulated extends Recorded {
   readonly isOverCallLimit?: true;
   /** What was seen, if it was abandoned in a storm of requests or threads. */
   readonly storm?: Phrase;
+  /** As in ../guests/lastingStorm.ts. Only for a run with a `stormLimit` that was ended early. */
+  readonly workingRate?: number;
   /** What the user should know whatever the verdict. */
   readonly caveats?: readonly Phrase[];
   /** When its epilogue began, if it failed or was abandoned after that. */

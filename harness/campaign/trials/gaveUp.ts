@@ -20,6 +20,10 @@ export function isAboutMaelstrom(warning: Phrase): warning is Message {
   return typeof warning !== 'string' && warning.code.startsWith('maelstrom.');
 }
 
+export function isCalmStorm(caveat: Phrase): boolean {
+  return typeof caveat !== 'string' && caveat.code === 'storm-without-faults';
+}
+
 export function isGaveUp(caveat: Phrase): caveat is Message {
   if (typeof caveat === 'string') return false;
   const { code } = caveat;

@@ -39,7 +39,7 @@ import type { Trace } from '../../simulator/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
 import { seedAccount, type SeedAccount } from './account.ts';
-import { isAboutMaelstrom, isAboutResponses } from './gaveUp.ts';
+import { isAboutMaelstrom, isAboutResponses, isCalmStorm } from './gaveUp.ts';
 import { outcomeOfRun } from './outcome.ts';
 import { isScripted, planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../../faults/faultReports.ts';
@@ -97,6 +97,8 @@ export interface Trial extends Coded {
   readonly whyVacuous?: string;
   /** The run was stopped early, for the reason in `unknown`. */
   readonly isAbandoned?: true;
+  /** What was seen, if it was abandoned in a storm, or if the program had one even without faults. */
+  readonly storm?: string;
   /** The reason in `unknown` is a violation that rests on an assumption. */
   readonly isAssumed?: true;
   /** The reason in `unknown` is a stall that was not waited out. */
@@ -221,6 +223,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(plan.inCampaign && outcome === 'passed' ? syncWarnings(plan) : []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
   ];
+  const storm = simulated.storm ?? caveats.find(isCalmStorm);
   return withCoded({
     seed: plan.config.seed,
     profile: plan.simProfile.name,
@@ -235,6 +238,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(results.traffic && { traffic: results.traffic }),
     ...(plan.inCampaign && outcome !== 'failed' && { account: seedAccount(plan, history, results) }),
     ...(caveats.length > 0 && { caveats }),
+    ...(storm !== undefined && { storm }),
     ...(sampled && { invariants: sampled.invariants }),
     outcome,
     kind: null,

@@ -16,6 +16,7 @@ export class ClusterWatch implements Watcher {
   /** Receives the messages while it is set. */
   repeated: RepeatedMessages | undefined;
   waitsFor: Wait | undefined;
+  acceptedProbes = 0;
   /** Set for a system that names its protocol and shows no state. The answers to the polls for its leader are then its views. */
   readonly followsStatus: boolean;
   readonly traffic = new TrafficLeader();

@@ -34,6 +34,7 @@ export interface ProbesOptions {
   readonly nextAction: () => Action;
   /** Tells these probes from earlier ones that are still open. */
   readonly name: string;
+  readonly onAccepted?: () => void;
 }
 
 export class Probes {
@@ -60,6 +61,7 @@ export class Probes {
       // A node that rejects the write on its merits, for example because the key exists, has served it.
       if (attempt.kind === 'ok' || (attempt.kind === 'noEffect' && attempt.decided)) this.servedBy ??= node;
       else this.errors.set(node, attempt.error);
+      if (attempt.kind === 'ok') this.options.onAccepted?.();
     };
     const request = toWire(profile, action);
     requests.request({ purpose: `${name} ${node}`, node, request, timeoutMs, onOutcome }, nowNs);

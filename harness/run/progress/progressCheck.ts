@@ -245,7 +245,10 @@ export class ProgressCheck {
   private newProbes(): Probes {
     const { requests, profile } = this.options;
     const nextAction = (): Action => probeAction(this.options, this.sent++)!;
-    return new Probes({ requests, profile, nextAction, name: `progress ${this.waits++}` });
+    const onAccepted = (): void => {
+      this.watch.acceptedProbes++;
+    };
+    return new Probes({ requests, profile, nextAction, onAccepted, name: `progress ${this.waits++}` });
   }
 
   /** A group whose leaders last only a moment is not stalled, so each new leader is asked at once. */

@@ -93,6 +93,25 @@ export const simulatorMessages = {
     es: ({ count, example }) =>
       `una avalancha de solicitudes: los nodos intercambiaron ${count} mensajes en un segundo${example}. Busca un bucle que envíe sin pausa, o un nodo que reenvíe lo que ya ha visto`,
   }),
+  'lasting-storm': entry<Texts<'count' | 'seconds' | 'outcome' | 'example'>>({
+    en: ({ count, seconds, outcome, example }) =>
+      `a storm of requests: the nodes exchanged ${count} messages within ${seconds} s${example}${outcome}. Look for a loop that sends without a pause, or a timer that keeps firing`,
+    es: ({ count, seconds, outcome, example }) =>
+      `una avalancha de solicitudes: los nodos intercambiaron ${count} mensajes en ${seconds} s${example}${outcome}. Busca un bucle que envíe sin pausa, o un temporizador que no deje de dispararse`,
+  }),
+  'storm-without-success': entry({
+    en: () => ", while no client's operation succeeded",
+    es: () => ', sin que ninguna operación de un cliente tuviera éxito',
+  }),
+  'storm-without-faults': entry<Texts<'storm'>>({
+    en: ({ storm }) => `a run without faults ended in ${storm}`,
+    es: ({ storm }) => `una ejecución sin fallos terminó en ${storm}`,
+  }),
+  'stopped-at-storm': entry({
+    en: () => 'stopped at the first storm, since each takes long to simulate; with --seeds, every seed runs',
+    es: () =>
+      'se detuvo en la primera avalancha, porque cada una tarda en simularse; con --seeds se ejecutan todas las semillas',
+  }),
   'storm-example': entry<Texts<'request'>>({
     en: ({ request }) => `, such as ${request}`,
     es: ({ request }) => `, como ${request}`,

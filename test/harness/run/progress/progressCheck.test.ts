@@ -48,7 +48,7 @@ function show({ progress, port }: FinishedRun, states: readonly { role: string; 
 
 /** Each step starts, and then its time is up. */
 function caveatsOf(followUp: FollowUp, run: FinishedRun): string {
-  for (const step of followUp(run)) step.dispatch(0);
+  for (const step of followUp(run, {})) step.dispatch(0);
   return run.progress.caveats.map(inEnglish).join('\n');
 }
 
