@@ -44,8 +44,8 @@ export interface LinkRule {
   readonly isOvertaken?: true;
 }
 
-/** Whether a connection that is opened in this link's direction fails at once. */
-export function refusesConnections({ mode }: LinkRule): boolean {
+/** Whether a link's rule, or the partition that an event starts, makes a new connection fail at once. */
+export function refusesConnections({ mode }: { readonly mode?: unknown }): boolean {
   return mode === 'drop' || mode === 'reset' || mode === 'refuse';
 }
 

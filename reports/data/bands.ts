@@ -1,5 +1,6 @@
 /** The intervals of faults (harness/faults/intervals.ts), with what a page says about each. */
 import { awayEvent, type Op } from '../../harness/contract/event.ts';
+import { refusesConnections } from '../../harness/contract/runtime.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { aimInWords, isBetweenEnds } from '../../harness/faults/faultReports.ts';
@@ -23,6 +24,8 @@ export interface Band extends Pick<FaultInterval, 'fault' | 'fromNs' | 'toNs' | 
   readonly cutOff: readonly string[];
   /** The killed nodes restart without their data. */
   readonly erases?: true;
+  /** The cut refuses new connections, which real links cannot count. */
+  readonly refuses?: true;
   /** The nodes that lost unsynced data in this power loss. */
   readonly unsynced?: readonly string[];
   /** The files that it left truncated or torn. */
@@ -54,6 +57,7 @@ export function bandOf(interval: FaultInterval, language: Language): Band {
     ...labelsOf(fields, nodes, language),
     ...damageOf(damage),
     ...(fields['mode'] === 'erase' && { erases: true }),
+    ...(refusesConnections(fields) && { refuses: true }),
     detail: `${visible(start.f, 60)} ${visibleJson(withoutPlaceholders(start.value), 400)}`,
     index: start.index,
   };

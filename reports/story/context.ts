@@ -114,6 +114,7 @@ export function contextOf(
     isSilent: probes['messages-passed'] === 0 && traffic.every(([, count]) => count === 0),
     isNetworkUnaffected:
       system === undefined &&
+      !bands.some(({ refuses }) => refuses) &&
       probes['connections-reset'] === 0 &&
       traffic.every(([name, count]) => name === 'messages-passed' || count === 0),
     mayBypassLinks: system !== undefined || isReplicated === true,

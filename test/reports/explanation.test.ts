@@ -484,6 +484,9 @@ describe('the explanation of replicas that diverge', () => {
       brief(drawing, { ...scenario, bands, probes: { 'messages-passed': 9, 'connections-reset': count } });
     assert.deepEqual(withResets(0), ['In the final reads, n2 returned null and n1 returned 1.', undefined]);
     assert.match(withResets(1)[0], /n2 was partitioned/);
+    const refusing = bands.map((one) => ({ ...one, refuses: true as const }));
+    const probes = { 'messages-passed': 9, 'connections-reset': 0 };
+    assert.match(brief(drawing, { ...scenario, bands: refusing, probes })[0], /n2 was partitioned/);
   });
 
   it('lists the elements that a node lacks', () => {

@@ -12,6 +12,7 @@ import { message, withCoded, type Phrase } from '../../contract/messages/index.t
 import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
+import { refusesConnections } from '../../contract/runtime.ts';
 import { implies } from '../../verdict/levels.ts';
 import { crossingIn } from './crossings.ts';
 import { faultsNeeding, injectedFaults, tookEffect, witnessesOfFault } from './faults.ts';
@@ -81,9 +82,7 @@ export function linkWarnings(
     ([name, count]) => name !== 'messages-passed' && count > 0,
   );
   // The kernel refuses connections for a link, which therefore cannot count them.
-  const mayHaveRefused = events.some(
-    (event) => event.kind === 'start' && (event.mode === 'drop' || event.mode === 'reset'),
-  );
+  const mayHaveRefused = events.some((event) => event.kind === 'start' && refusesConnections(event));
   if (faults.length === 0) return [];
   const named = { faults: faults.join(', ') };
   return [
