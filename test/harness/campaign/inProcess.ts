@@ -14,6 +14,7 @@ import { rosterOf } from '../../../harness/contract/roster.ts';
 import { runnerOf } from '../../../harness/engine/planned.ts';
 import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
 import type { Simulated } from '../../../harness/simulator/simulation.ts';
+import type { Trace } from '../../../harness/simulator/trace.ts';
 
 interface Seeds {
   /** The first. */
@@ -36,13 +37,17 @@ export async function simulateInProcess({ seed, seeds, ...flags }: InProcessOpti
   }
 }
 
-export async function simulatePlanOn(simulator: ProgramSimulator, plan: TrialPlan): Promise<Simulated> {
+export async function simulatePlanOn(
+  simulator: ProgramSimulator,
+  plan: TrialPlan,
+  trace?: Trace,
+): Promise<Simulated> {
   const { model, config } = plan;
   const nodes = rosterOf(model, config.options, config.nodes).all;
   const setup = runSetupOf(plan, runnerOf(plan, { sampling: 'reported' }));
   const resumptions = uncaughtEvents.map(suspendListeners);
   try {
-    return await simulator.simulate(config, nodes, setup);
+    return await simulator.simulate(config, nodes, { ...setup, trace });
   } finally {
     for (const resume of resumptions) resume();
   }
