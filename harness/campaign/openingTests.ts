@@ -2,6 +2,8 @@
  * The directed tests with which a program's default campaign begins. They find at once some mistakes that take random seeds long,
  * but together they cost as much as a dozen seeds, and most mistakes show in the first seed. So they alternate with the first seeds.
  */
+import { expectations } from '../checkers/expectations.ts';
+import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import { testsFor } from '../directed/applicable.ts';
 import { traitsOf } from '../engine/applicableTests.ts';
@@ -9,6 +11,7 @@ import { simRuntime } from '../simulator/abilities.ts';
 import { flagArgs } from '../text/flags.ts';
 import { describesRun, type CampaignOptions } from './campaign.ts';
 import type { SeedRange } from './result.ts';
+import type { Trial } from './trials/trial.ts';
 import type { Campaign } from './trials/trialPlan.ts';
 
 /** With one of these, the user has chosen the operations or the faults, which a directed test would replace. */
@@ -42,6 +45,19 @@ export function openingTestsOf(
   for (let turn = 0; turn * each < names.length; turn++)
     bySeed.set(all.first + turn, names.slice(turn * each, (turn + 1) * each));
   return bySeed;
+}
+
+/**
+ * What a test counts as in a campaign. It may expect more than the program claims, such as a response within some seconds of a
+ * restart. That is worth a warning, but only the claim convicts.
+ */
+export function asOpeningTest(trial: Trial, test: string): Trial {
+  if (trial.outcome !== 'failed') return { ...trial, test, caveats: [] };
+  if (trial.kind !== expectations.name || trial.others !== undefined) return { ...trial, test };
+  const caveats = [
+    message('expectation-unmet', { test, seed: trial.seed, what: phraseOf(trial, trial.explanation) }),
+  ];
+  return withCoded({ ...trial, test, outcome: 'missed', kind: null, explanation: '', caveats });
 }
 
 function isDefault(options: CampaignOptions): boolean {

@@ -32,7 +32,7 @@ import {
 } from './campaign.ts';
 import { withFallback } from './fallback.ts';
 import type { Debugged, DebugWork } from './replay/debugTask.ts';
-import type { OpeningTests } from './openingTests.ts';
+import { asOpeningTest, type OpeningTests } from './openingTests.ts';
 import type { SeedRange } from './result.ts';
 import type { RecordedRun, ServedTrial, Task, Work } from './serve.ts';
 import { onOtherSize, otherSizeOf } from './sizes.ts';
@@ -200,7 +200,7 @@ export class Workers {
       campaign.target.isSimulatable && functionNamed(campaign.test) === undefined ? seedsPerBatch : 1;
     const order = new TaskOrder<SeedsTask, readonly Trial[]>((trials) => trials.forEach(onTrial));
     const marked = (trial: Trial, { options: { test } }: SeedsTask): Trial =>
-      test === undefined || test === options.test ? trial : { ...trial, test };
+      test === undefined || test === options.test ? trial : asOpeningTest(trial, test);
     const work: PoolWork<SeedsTask, readonly ServedTrial[]> = {
       ...this.poolFor(range.count + [...openingTests.values()].flat().length, jobs),
       tasks: order.noting(batchesOf({ options, folder }, range, size, { provenStalls, openingTests })),

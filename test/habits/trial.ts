@@ -3,7 +3,7 @@ import type { SimResult } from '../../harness/campaign/result.ts';
 import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { shellQuote } from '../../harness/text/shellQuote.ts';
 import { runCommand } from '../command.ts';
-import { simulateInProcess } from '../harness/campaign/inProcess.ts';
+import { openingTestsInProcess, simulateInProcess } from '../harness/campaign/inProcess.ts';
 import type { Combination } from './combination.ts';
 import { rulesOf, storeFolder } from './manifest.ts';
 import { habits } from './table.ts';
@@ -44,11 +44,19 @@ function reasonOf({ failures, firstUnknown, gaps }: SimResult): string | undefin
   return failures[0]?.explanation ?? firstUnknown?.reason ?? gaps[0]?.text;
 }
 
-/** Only the seeds of a campaign. It lacks the one that forces a failover, so it is more often unknown. */
+/** The combinations share the directed tests of a default campaign, each taking one in this many. */
+const testShares = 8;
+
+/** The seeds of a campaign, and some of its tests. It lacks the seed that forces a failover, so it is more often unknown. */
 export async function trySeeds(combination: Combination): Promise<Finding> {
   const { workload, seed, length: seeds } = combination;
   const rules = JSON.stringify(rulesOf(combination));
   try {
+    const share = (tests: readonly string[]) =>
+      tests.filter((_, at) => at % testShares === seed % testShares);
+    const [failure] = (await openingTestsInProcess({ submission: storeFolder, rules }, seed, share)).failures;
+    if (failure !== undefined)
+      return { verdict: 'accused', account: `${failure.explanation}\n${failure.repro}` };
     const result = await simulateInProcess({ submission: storeFolder, rules, workload, seed, seeds });
     const verdict = result.valid === 'unknown' ? 'unknown' : result.valid ? 'pass' : 'accused';
     return findingOf(combination, verdict, reasonOf(result));

@@ -109,6 +109,9 @@ export class Tally {
 
   /** A pass rests on the seeds, so a test can only prevent one: by a violation, or by what may be one. */
   private addTest(trial: Trial): void {
+    // One mistake may keep many tests from being met, and the first says enough.
+    const hasWarned = this.tests.some(({ caveats = [] }) => caveats.length > 0);
+    if (trial.outcome === 'failed' || !hasWarned) this.addCaveats(trial);
     this.tests.push(trial);
     for (const file of trial.statements ?? []) this.statements.add(file);
     if (trial.outcome === 'failed') this.failures.push(trial);
@@ -117,14 +120,18 @@ export class Tally {
       this.totals = withRun(this.totals, { outcome: trial.outcome });
   }
 
-  private addSeed(trial: Trial): void {
-    this.hashes.set(trial.seed, trial.hash);
-    this.totals = withRun(this.totals, trial);
+  private addCaveats(trial: Trial): void {
     for (const text of trial.caveats ?? []) {
       const caveat = phraseOf(trial, text);
       if (isGaveUp(caveat)) this.gaveUp.add(trial.seed, caveat);
       else this.caveats.set(text, caveat);
     }
+  }
+
+  private addSeed(trial: Trial): void {
+    this.hashes.set(trial.seed, trial.hash);
+    this.totals = withRun(this.totals, trial);
+    this.addCaveats(trial);
     for (const name of trial.invariants ?? []) this.invariants.add(name);
     for (const file of trial.statements ?? []) this.statements.add(file);
     if (trial.failover) this.failover = combinedFailover(this.failover, trial.failover);

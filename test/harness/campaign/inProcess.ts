@@ -4,6 +4,7 @@
  */
 import type { EventEmitter } from 'node:events';
 import type { CampaignOptions } from '../../../harness/campaign/campaign.ts';
+import { asOpeningTest, openingTestsOf } from '../../../harness/campaign/openingTests.ts';
 import { simResultOf, summaryOf, type SimResult } from '../../../harness/campaign/result.ts';
 import { runSeed } from '../../../harness/campaign/runSeed.ts';
 import { referenceSubject, type SimSubject } from '../../../harness/campaign/serve.ts';
@@ -23,6 +24,28 @@ interface Seeds {
 }
 
 export type InProcessOptions = Partial<CampaignOptions> & Seeds;
+
+/** Runs each of a program's directed tests that `choose` keeps, as its default campaign would. */
+export async function openingTestsInProcess(
+  flags: Partial<CampaignOptions>,
+  seed: number,
+  choose: (tests: readonly string[]) => readonly string[],
+): Promise<SimResult> {
+  const { campaign, options, program } = await openCampaign(flags);
+  const simulator = new ProgramSimulator(program!);
+  const simulate = (plan: TrialPlan): Promise<Simulated> => simulatePlanOn(simulator, plan);
+  const tests = [...openingTestsOf(campaign, options, { first: seed, count: 2 }).values()].flat();
+  const trials: Trial[] = [];
+  try {
+    for (const test of choose(tests))
+      trials.push(
+        asOpeningTest(await runSeed({ campaign: { ...campaign, test }, options, simulate }, seed), test),
+      );
+  } finally {
+    await simulator.close();
+  }
+  return simResultOf(summaryOf(trials), 0, options);
+}
 
 /** For a reference model, or a program without a build. Nothing stops a program that loops. */
 export async function simulateInProcess({ seed, seeds, ...flags }: InProcessOptions): Promise<SimResult> {

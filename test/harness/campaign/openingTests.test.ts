@@ -11,6 +11,7 @@ import { testsOf } from '../../../harness/engine/applicableTests.ts';
 import { simRuntime } from '../../../harness/simulator/abilities.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { editedRaft, sim } from './editedRaft.ts';
+import { openingTestsInProcess } from './inProcess.ts';
 
 const forgetful: [string, string] = ['fs.existsSync(file)', 'false'];
 
@@ -66,6 +67,18 @@ describe('the directed tests that open a campaign', function () {
     }
     const merged = mergeShards(shards);
     assert.deepEqual([merged.failures, merged.tests, merged.hash], [whole.failures, whole.tests, whole.hash]);
+  });
+
+  it('only warn of a program that is slower to serve than a test expects', async () => {
+    const submission = editedRaft(folder(), [
+      '400 + 400 * Math.random()',
+      '(s.term > 0 ? 200_000 : 400) + 400 * Math.random()',
+    ]);
+    const { failures, tests, caveats } = await openingTestsInProcess({ submission }, 1, () => [
+      'leader-down',
+    ]);
+    assert.deepEqual([failures, tests], [[], { passed: [], unknown: ['leader-down'] }]);
+    assert.match(caveats.join(), /^--test leader-down --seed 1 fails, but on an expectation/);
   });
 
   it('prevent a pass only by a violation, or by what may be one', () => {

@@ -308,6 +308,12 @@ export const simulatorMessages = {
     es: ({ count }) =>
       `se detuvo antes de agotar el tiempo, tras ${count === 1 ? 'un fallo' : `${count} fallos`}`,
   }),
+  'expectation-unmet': entry<Texts<'test' | 'seed' | 'what'>>({
+    en: ({ test, seed, what }) =>
+      `--test ${test} --seed ${seed} fails, but on an expectation that the program's claim does not state: ${what}`,
+    es: ({ test, seed, what }) =>
+      `--test ${test} --seed ${seed} falla, pero por una expectativa que el programa no declara: ${what}`,
+  }),
   'size-skipped': entry<Texts<'nodes' | 'why'>>({
     en: ({ nodes, why }) =>
       `no seed ran on ${nodes} nodes, where the program does not work even without faults (--nodes ${nodes} shows it): ${why}`,
