@@ -7,7 +7,7 @@ import type { Campaign } from './trials/trialPlan.ts';
 import { shellCommand } from '../text/shellQuote.ts';
 import { withoutFile } from '../latency/file.ts';
 import { planRun } from '../engine/plan.ts';
-import { timeLimitFor } from '../engine/scheduleFile.ts';
+import { scheduleWarnings, timeLimitFor } from '../engine/scheduleFile.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import { referenceTarget } from '../targets/reference/target.ts';
 import { simRuntime } from '../simulator/abilities.ts';
@@ -193,7 +193,9 @@ export function campaignFor<Model extends System>(
   const profiles = rotationOf(plan, withBin(flags));
   const isSizeOpen = target.countsPeers === true && (flags.nodes ?? schedule) === undefined && !isDeployed;
   const sizes = isSizeOpen && description.leadership.value === 'elected' && { variesSize: true as const };
-  return { target, settings, ...sizes, ...bursts, profiles, revision, measuredSeed: flags.measuredSeed };
+  const { measuredSeed } = flags;
+  const warnings = scheduleWarnings(model, config);
+  return { target, settings, ...sizes, ...bursts, profiles, revision, measuredSeed, warnings };
 }
 
 export interface RepeatedSeeds {

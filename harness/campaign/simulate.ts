@@ -5,7 +5,6 @@ import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { perNodeConcurrency } from '../contract/runOptions.ts';
-import { cutOffWarnings } from '../faults/scheduleLength.ts';
 import { maelstromProfile } from './trials/maelstromProfile.ts';
 import { parseProfile, revisionNotes, withNewestUnlessSeeded } from './trials/profileName.ts';
 import { seedTrafficOf, Tally } from './trials/tally.ts';
@@ -161,7 +160,7 @@ async function runCampaign(
   // A reference model's stall is cheap, and the first has to be proved anyway.
   const mayStallTwice = all.count > 1 && stopsAtFailure !== true;
   const provenStalls = selectsProgram(flags) && mayStallTwice ? stalls.shapes : undefined;
-  const notes: Phrase[] = [...cutOffWarnings(workers.campaign.settings.entries ?? [], flags.timeLimit)];
+  const notes: Phrase[] = [...(workers.campaign.warnings ?? [])];
   try {
     await workers.runSeeds(range, jobs, add, {
       enough: overdue === undefined ? enough.signal : AbortSignal.any([enough.signal, overdue]),

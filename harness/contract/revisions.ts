@@ -120,7 +120,7 @@ const since = {
   'cut-handshakes': 4,
   /** The messages that wait for a link's bandwidth set out as soon as its limit ends (simulator/network.ts). */
   'drained-links': 4,
-  /** Lists in `from` and `to` leave no other parameter unused. `restart-all` heeds `nodes`, and a test's own fault `target`. */
+  /** `slow` heeds `jitterMs` and `bytesPerSecond` also if `from` and `to` list nodes (faults/slow.ts). */
   'heeded-parameters': 4,
   /** `slow` and `flaky` hit the leader only if they leave it no undisturbed majority (faults/clusterState.ts). */
   'majority-hits': 4,

@@ -5,7 +5,6 @@ import type { BypassObservations } from '../contract/evidence.ts';
 import { phrasesOf } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { InvariantFindings, StateFindings } from '../contract/state.ts';
-import { cutOffWarnings } from '../faults/scheduleLength.ts';
 import { failureWarnings } from '../results/failureWarnings.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import { undemandedProgress } from '../run/progress/undemanded.ts';
@@ -16,6 +15,7 @@ import type { NodeOutput } from './nodeOutput.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { missingPowerLoss } from './faultChoice.ts';
 import type { Plan } from './plan.ts';
+import { scheduleWarnings } from './scheduleFile.ts';
 
 /** A run on real processes that has just ended. Its system is still up. */
 interface EndedRun {
@@ -68,7 +68,7 @@ export async function recordedOf(
     warnings: [
       ...(target.warnings?.(config) ?? []),
       ...missingPowerLoss(plan, processRuntime),
-      ...(config.scheduleFile === undefined ? [] : cutOffWarnings(config.schedule, config.timeLimitSeconds)),
+      ...scheduleWarnings(target.model, config),
       ...phrasesOf(view, view.warnings),
       ...undemandedProgress(plan),
       ...systemWarnings,

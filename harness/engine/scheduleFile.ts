@@ -8,14 +8,17 @@ import type { Json } from '../base/json.ts';
 import { textOf } from '../text/encoding.ts';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import { customFault } from '../faults/custom.ts';
-import { entryProblem } from '../faults/entryEffect.ts';
+import { entryProblem, unusedParameters } from '../faults/entryEffect.ts';
 import type { Fault } from '../faults/fault.ts';
-import { faults } from '../faults/index.ts';
-import { secondsToPlay } from '../faults/scheduleLength.ts';
-import type { Roles } from '../contract/roster.ts';
+import { faultNamed, faults } from '../faults/index.ts';
+import { cutOffWarnings, secondsToPlay } from '../faults/scheduleLength.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
+import { rosterOf, type Roles } from '../contract/roster.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
+import type { RunConfig } from '../contract/config.ts';
+import type { System } from '../contract/system.ts';
 import type { GivenFaults } from './bugNeeds.ts';
 import { configIn, folderRefusal, requirePlayable } from './unplayableSchedule.ts';
 
@@ -76,6 +79,23 @@ export function timeLimitFor(file: string | undefined, usualSeconds: number): nu
   if (entries.length === 0) return usualSeconds;
   const storedSeconds = configIn(content)?.timeLimitSeconds ?? 0;
   return secondsToPlay(entries, Math.max(usualSeconds, storedSeconds));
+}
+
+/** What a run leaves out of the faults that its user wrote, in a schedule or in a test. */
+export function scheduleWarnings(model: System, config: RunConfig): readonly Phrase[] {
+  const { all, roles } = rosterOf(model, config.options, config.nodes);
+  const isFromFile = config.scheduleFile !== undefined;
+  const written = isFromFile ? config.schedule : (model.declaredFaults ?? []);
+  const unused = written.flatMap(({ fault, params }) =>
+    unusedParameters(faultNamed(fault) ?? customFault(fault), { params, seed: '' }, all, roles).map(
+      (name) => `"${name}" (${fault})`,
+    ),
+  );
+  const parameters = [...new Set(unused)].join(', ');
+  return [
+    ...(isFromFile ? cutOffWarnings(config.schedule, config.timeLimitSeconds) : []),
+    ...(unused.length > 0 ? [message('unused-parameters', { parameters })] : []),
+  ];
 }
 
 function entriesIn(content: unknown): unknown {

@@ -2,9 +2,8 @@
  * A fault defined by a user's test. Its code stays in the target; the schedule holds only its name and, in the
  * parameter `among`, its candidate nodes. No other module needs the definition.
  */
-import { applies } from '../contract/revisions.ts';
 import type { Fault } from './fault.ts';
-import { choiceOf, namedNodes, resolveTarget, targets } from './targets.ts';
+import { namedNodes, resolveTarget, targets } from './targets.ts';
 
 export function customFault(name: string): Fault {
   return {
@@ -23,9 +22,7 @@ export function customFault(name: string): Fault {
       const among = 'role' in params ? undefined : params['among'];
       const candidates = namedNodes({ nodes: among ?? view.nodes }, view) ?? [];
       const named = namedNodes(params, view);
-      const target = applies('heeded-parameters', view.revision)
-        ? choiceOf({ target: 'one', ...params }, 'target', targets)
-        : 'one';
+      const target = targets.find((one) => one === params['target']) ?? 'one';
       const leader = candidates.find((node) => node === view.leader) ?? null;
       const nodes = named ?? resolveTarget(target, { nodes: candidates, leader }, prng);
       if ('unavailable' in nodes) return nodes;

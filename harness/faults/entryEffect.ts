@@ -4,7 +4,6 @@ import { createPrng, type Prng } from '../base/prng.ts';
 import type { Roles } from '../contract/roster.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type ClusterView, type Fault, type FaultEffect, type Unavailable } from './fault.ts';
-import { faults } from './index.ts';
 import { MembershipTracker } from './membershipTracker.ts';
 import { namesLinks, withinRole } from './roles.ts';
 import { isOfSituation, placeOf } from './situationEntries.ts';
@@ -77,38 +76,52 @@ export function entryProblem(
   nodes: readonly NodeId[],
   roles: Roles,
 ): string | null {
-  // A default must not stand in for a misspelled parameter. Without one, a name that no fault has may be a note.
+  // A default must not stand in for a misspelled parameter.
   const usesDefault = Object.keys(defaultsOf(fault, params)).some((name) => !(name in params));
-  const ofAnyFault = faults.flatMap((one) => parametersOf(one, nodes)).map((name) => name.toLowerCase());
-  const unknown = unknownParameters(fault, params, nodes).find(
-    (name) => !internal.includes(name) && (usesDefault || ofAnyFault.includes(name.toLowerCase())),
-  );
-  if (unknown !== undefined) return unknownParameterProblem(fault, unknown, nodes);
-  const rivals = rivalAims(params);
-  if (rivals !== undefined) return `${fault.name} cannot obey both ${rivals}. Remove one of them`;
+  const [unknown] = unknownParameters(fault, params, nodes).filter((name) => !internal.includes(name));
+  if (usesDefault && unknown !== undefined) return unknownParameterProblem(fault, unknown, nodes);
+  const effect = assumedEffect(fault, { params, seed }, nodes, roles);
+  return 'unavailable' in effect ? effect.unavailable : null;
+}
+
+/**
+ * The parameters of a valid entry that do nothing, such as one of another fault, or `target` beside `shape`. A parameter
+ * does nothing if nonsense in its place has the same effect, unless that effect is what it asks for anyway.
+ */
+export function unusedParameters(
+  fault: Fault,
+  { params, seed }: Pick<ScheduleEntry, 'params' | 'seed'>,
+  nodes: readonly NodeId[],
+  roles: Roles,
+): readonly string[] {
+  const effect = assumedEffect(fault, { params, seed }, nodes, roles);
+  if ('unavailable' in effect) return [];
+  const replaced = 'nodes' in params ? ['target', 'shape'] : [];
+  return Object.keys(params).filter((name) => {
+    if (internal.includes(name) || replaced.includes(name)) return false;
+    if (JSON.stringify(params[name]) === JSON.stringify(effect.resolved[name])) return false;
+    const withNonsense = assumedEffect(fault, { params: { ...params, [name]: {} }, seed }, nodes, roles);
+    return JSON.stringify(withNonsense) === JSON.stringify(effect);
+  });
+}
+
+/** The effect with the first node as leader, and with the initial membership: later changes are known only at run time. */
+function assumedEffect(
+  fault: Fault,
+  { params, seed }: Pick<ScheduleEntry, 'params' | 'seed'>,
+  nodes: readonly NodeId[],
+  roles: Roles,
+): FaultEffect | Unavailable {
   try {
     if (isOfSituation({ params })) placeOf(params);
-    // Assume the initial membership: later changes are known only at run time.
     const { view: membership } = new MembershipTracker(nodes, false);
     const leader = withinRole(params, { nodes, roles, leader: null }).nodes[0] ?? null;
     const view = { nodes, roles, leader, ...(membership && { membership }) };
-    const effect = effectOf(fault, params, view, createPrng(seed));
-    return 'unavailable' in effect ? effect.unavailable : null;
+    return effectOf(fault, params, view, createPrng(seed));
   } catch (error) {
-    if (error instanceof MalformedEntry) return error.message;
+    if (error instanceof MalformedEntry) return { unavailable: error.message };
     throw error;
   }
-}
-
-/** Two parameters that choose the nodes in different ways. `nodes` is no rival of `target` or `shape`, since it replaces them. */
-function rivalAims(params: Params): string | undefined {
-  const { nodes, shape, target, mode } = params;
-  const end = ['from', 'to', 'between'].find((name) => name in params);
-  if (end !== undefined && (nodes ?? shape) !== undefined)
-    return `"${end}" and "${nodes ? 'nodes' : 'shape'}"`;
-  if (nodes !== undefined) return mode === 'add' ? '"nodes" and the mode "add"' : undefined;
-  if (shape === undefined || target === undefined) return undefined;
-  return target === (shape === 'isolate-leader' ? 'leader' : shape) ? undefined : '"shape" and "target"';
 }
 
 export function unknownParameterProblem(fault: Fault, name: string, nodes: readonly NodeId[]): string {

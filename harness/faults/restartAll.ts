@@ -2,9 +2,8 @@
  * Restarts all nodes at once, as in a power cut or a full-cluster upgrade. No node retains its memory, so the cluster
  * must recover from disk alone.
  */
-import { applies } from '../contract/revisions.ts';
 import type { Fault } from './fault.ts';
-import { choiceOf, namedNodes, pickWeighted } from './targets.ts';
+import { choiceOf, pickWeighted } from './targets.ts';
 
 const downModes = ['kill', 'stop'] as const;
 
@@ -19,10 +18,8 @@ export const restartAll: Fault = {
   defaults: { target: 'all', by: 'kill' },
   // Ignores `aim`: the leader is always hit.
   generate: (prng) => ({ target: 'all', by: pickWeighted(prng, { kill: 2, stop: 1 }) }),
-  effect: (params, view) => {
-    const named = applies('heeded-parameters', view.revision) ? namedNodes(params, view) : null;
-    const target = named === null ? choiceOf(params, 'target', ['all']) : 'named';
-    const nodes = named ?? view.nodes;
+  effect: (params, { nodes }) => {
+    const target = choiceOf(params, 'target', ['all']);
     const by = choiceOf(params, 'by', downModes);
     return { down: nodes.map((node) => ({ node, by })), resolved: { target, nodes, by } };
   },

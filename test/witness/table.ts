@@ -187,7 +187,6 @@ export const stages: readonly Stage[] = [
     rows: [
       ...['one', 'minority', 'majority', 'leader'].flatMap((target) => aimedAt({ target })),
       ...aimedAt({ target: 'all' }).filter(({ fault }) => fault !== 'partition'),
-      row('restart-all', { nodes: ['n1', 'n3'] }, killed),
     ],
   },
   {

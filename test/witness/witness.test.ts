@@ -22,7 +22,9 @@ const nodes = [1, 2, 3, 4, 5].map(nodeId);
 /** Each parameter, and each word that schedules can draw for one, as `mode` and `mode: hold`. */
 function featuresOf(fault: Fault): ReadonlySet<string> {
   const drawn = Array.from({ length: 300 }, (_, seed) => fault.generate(createPrng(seed), { nodes }));
-  return new Set([...parametersOf(fault, nodes), ...[fault.defaults ?? {}, ...drawn].flatMap(featuresIn)]);
+  // `nodes` does not apply to `restart-all`, which a warning says.
+  const names = parametersOf(fault, nodes).filter((name) => fault.name !== 'restart-all' || name !== 'nodes');
+  return new Set([...names, ...[fault.defaults ?? {}, ...drawn].flatMap(featuresIn)]);
 }
 
 function featuresIn(params: Row['params']): readonly string[] {

@@ -7,6 +7,7 @@ import { createPrng, type Prng } from '../../base/prng.ts';
 import { paceOf, stretchOf } from '../../contract/pace.ts';
 import { searchName } from '../../contract/statement.ts';
 import type { System } from '../../contract/system.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
 import { applies, newestRevision } from '../../contract/revisions.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
 import {
@@ -63,6 +64,8 @@ export interface Campaign<Model extends System = NodeModel> {
   readonly flaw?: HostFlaw;
   /** Set where only the workload's own operations may decide, as in grading. */
   readonly skipsEdgeCases?: true;
+  /** About the faults that the user wrote. */
+  readonly warnings?: readonly Phrase[];
 }
 
 /** A plan, and the simulated world in which it runs. */

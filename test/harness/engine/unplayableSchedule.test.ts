@@ -156,6 +156,13 @@ describe('a stored run as a schedule', function () {
     assert.match(warnings.join('\n'), /^the time limit of 1 s left out some faults .* --time-limit 41 /m);
   });
 
+  it('plays a stored entry with a parameter that does nothing, and names that', async () => {
+    const entry = { ...kill, atMs: 500, params: { target: 'one', damage: 'tear' } };
+    const schedule = join(folderWith([entry]), 'config.json');
+    const { caveats } = await simulate({ ...raft, schedule, timeLimit: 2, seeds: 1, jobs: 1 });
+    assert.match(String(caveats), /^these parameters of faults do nothing: "damage" \(kill\)\./);
+  });
+
   const skipped = {
     'a change of fixed members': { ...kill, fault: 'membership' },
     'a leader that does not exist': { ...kill, params: { target: 'leader' } },

@@ -11,11 +11,6 @@ import { cluster, fault, effectOf, islands } from './effects.ts';
 import { byText } from '../../../harness/base/byText.ts';
 
 describe('a fault in a hand-written schedule', () => {
-  it('restarts only the nodes that `restart-all` names', () => {
-    const { down } = effectOf('restart-all', { nodes: ['n2'], by: 'stop' }, cluster(3));
-    assert.deepEqual(down, [{ node: 'n2', by: 'stop' }]);
-  });
-
   it("aims a test's own fault at its target", () => {
     const nodesAt = (target: string): unknown => {
       const effect = customFault('own').effect({ target }, cluster(3, 2), createPrng(1));
@@ -192,10 +187,10 @@ describe('slow and flaky', () => {
 
   it('keep every parameter with lists in `from` and `to`, from revision 4 on', () => {
     const rates = { delayMs: 1, jitterMs: 300, bytesPerSecond: 500 };
-    const params = { from: ['n1'], to: ['n2', 'n3'], target: 'one', ...rates };
+    const params = { from: ['n1'], to: ['n2', 'n3'], ...rates };
     const rulesIn = (revision: number) =>
       effectOf('slow', params, { ...cluster(3), revision }).links?.map(({ rule }) => rule);
-    assert.deepEqual(rulesIn(4), [{ ...rates, isOvertaken: true }]);
+    assert.deepEqual(rulesIn(4), Array(2).fill({ ...rates, isOvertaken: true }));
     assert.deepEqual(rulesIn(3), Array(2).fill({ delayMs: 1, isOvertaken: true }));
   });
 

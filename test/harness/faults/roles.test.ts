@@ -4,8 +4,9 @@ import { nodeId } from '../../../harness/base/ids.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import type { DeclaredFault, ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import { briefFaults, splitFaults } from '../../../harness/faults/briefFaults.ts';
-import { effectOf, entryProblem } from '../../../harness/faults/entryEffect.ts';
+import { effectOf, entryProblem, unusedParameters } from '../../../harness/faults/entryEffect.ts';
 import type { FaultEffect } from '../../../harness/faults/fault.ts';
+import { faults } from '../../../harness/faults/index.ts';
 import { fault } from './effects.ts';
 
 type Params = ScheduleEntry['params'];
@@ -83,18 +84,40 @@ describe('a fault on a role', () => {
       ['kill', { from: 'db', to: 'app' }, /kill has no parameter "from"/],
       ['kill', { role: 'app', nodes: ['n1'] }, /must list one or more of n3, n4/],
       ['slow', { role: 'db', to: 'app' }, /either "role", or "from" and "to"/],
-      ['kill', { target: 'one', damage: 'tear' }, /kill has no parameter "damage"/],
-      ['clock', { target: 'one', offsetMs: 5, driftMS: 5 }, /clock has no parameter "driftMS"/],
-      ['slow', { nodes: ['n1'], to: ['n2'] }, /cannot obey both "to" and "nodes"/],
-      ['partition', { shape: 'halves', between: ['db', 'app'] }, /both "between" and "shape"/],
-      ['partition', { shape: 'halves', target: 'leader' }, /both "shape" and "target"/],
-      ['membership', { mode: 'add', target: 'new', nodes: ['n1'] }, /both "nodes" and the mode "add"/],
-      ['flaky', { from: ['n1'], to: ['n2'], target: 'leader' }, /must be one of one, all/],
       ['slow', { between: ['db'] }, /must list two roles/],
       ['flaky', { from: 'db', to: 'db' }, /the same node/],
       ['membership', { role: 'app', nodes: ['n1'] }, /must list one or more of n3, n4/],
     ] as const)
       assert.match(entryProblem(fault(name), { params, seed: '' }, nodes, roles) ?? '', expected);
+  });
+
+  it('is accepted with parameters that do nothing, which are named', () => {
+    for (const [name, params, unused] of [
+      ['kill', { target: 'one', damage: 'tear' }, ['damage']],
+      ['clock', { target: 'one', offsetMs: 5, driftMS: 5 }, ['driftMS']],
+      ['slow', { nodes: ['n1'], to: ['n2'] }, ['nodes']],
+      ['partition', { nodes: ['n1'], to: ['n2'] }, ['to']],
+      ['partition', { shape: 'halves', between: ['db', 'app'] }, ['shape']],
+      ['partition', { shape: 'halves', target: 'leader' }, ['target']],
+      ['membership', { mode: 'add', target: 'new', nodes: ['n1'] }, ['nodes']],
+      ['flaky', { from: ['n1'], to: ['n2'], target: 'leader' }, ['target']],
+      ['restart-all', { nodes: ['n1'] }, ['nodes']],
+      ['partition', { shape: 'isolate-leader', target: 'leader', mode: 'hold' }, []],
+      ['kill', { target: 'leader', nodes: ['n2'] }, []],
+      ['slow', { from: ['n1'], to: ['n2'], jitterMs: 0, bytesPerSecond: null }, []],
+    ] as const) {
+      const entry = { params, seed: '' };
+      assert.equal(entryProblem(fault(name), entry, nodes, roles), null);
+      assert.deepEqual(unusedParameters(fault(name), entry, nodes, roles), unused, JSON.stringify(params));
+    }
+  });
+
+  it('uses every parameter that is drawn for it', () => {
+    for (const drawn of faults)
+      for (const seed of seeds) {
+        const params = drawn.generate(createPrng(seed), { nodes, duplicates: true });
+        assert.deepEqual(unusedParameters(drawn, { params, seed: '' }, nodes, roles), [], drawn.name);
+      }
   });
 });
 

@@ -47,6 +47,12 @@ export const scheduleMessages = {
     en: ({ config }) => `Use --schedule ${config}`,
     es: ({ config }) => `Usa --schedule ${config}`,
   }),
+  'unused-parameters': entry<Texts<'parameters'>>({
+    en: ({ parameters }) =>
+      `these parameters of faults do nothing: ${parameters}. The fault does not have them, or another parameter already chooses its nodes. Correct or remove them`,
+    es: ({ parameters }) =>
+      `estos parámetros de fallos no hacen nada: ${parameters}. El fallo no los tiene, u otro parámetro ya elige sus nodos. Corrígelos o quítalos`,
+  }),
   'schedule-cut-off': entry<Texts<'seconds' | 'needed'>>({
     en: ({ seconds, needed }) =>
       `the time limit of ${seconds} s left out some faults of the schedule; --time-limit ${needed} plays them all`,
