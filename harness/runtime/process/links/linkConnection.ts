@@ -229,8 +229,8 @@ function writeAfterEnd(socket: Socket, item: FrameItem, link: DirectedLink): boo
 }
 
 /** libuv refuses to reset a socket during its shutdown, and would leave it open. Once closed, it resets whatever arrives. */
-function reset(socket: Socket): void {
-  if (socket.writableEnded && !socket.writableFinished) socket.destroy();
+export function reset(socket: Socket): void {
+  if (socket.writableEnded && socket.writableLength === 0 && !socket.writableFinished) socket.destroy();
   else if (!socket.destroyed) socket.resetAndDestroy();
 }
 

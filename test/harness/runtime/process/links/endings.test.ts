@@ -5,6 +5,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { openLink } from '../../../../../harness/contract/runtime.ts';
 import type { Stream } from '../../../../../harness/guests/sockets/sockets.ts';
 import { listenOnFreePort } from '../../../../../harness/runtime/process/freePort.ts';
+import { reset } from '../../../../../harness/runtime/process/links/linkConnection.ts';
 import { Mesh } from '../../../../../harness/runtime/process/links/mesh.ts';
 import { eventually } from '../../../../eventually.ts';
 import { world } from '../../../guests/sockets/world.ts';
@@ -118,5 +119,20 @@ describe('the end of a connection', () => {
       dialler.stream.write(data);
       return dialler.heard.includes('<ECONNRESET>');
     });
+  });
+
+  it('is a reset, if a link breaks it while its last bytes wait for a slow reader', async () => {
+    const server = createServer();
+    cleanups.push(() => server.close());
+    const reader = connect({ port: await listenOnFreePort(server), host: '127.0.0.1' }).pause();
+    endOf(reader);
+    const [sender] = (await once(server, 'connection')) as [Socket];
+    // More than the kernel buffers.
+    sender.end(Buffer.alloc(32 * 1024 * 1024));
+    reset(sender);
+    await once(sender, 'close');
+    // Node may take a reset behind unread data for an end, but only a reset fails the very next write.
+    const error = await new Promise((resolve) => reader.write(data, resolve));
+    assert.match(String(reader.errored ?? error), /ECONNRESET|EPIPE/);
   });
 });
