@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { missingForMarks } from '../harness/runtime/process/missingForMarks.ts';
 import { needsSandbox } from '../harness/runtime/sandbox/needsSandbox.ts';
 import { drawCombination, titleOf, type Combination } from './combination.ts';
 import { storeFolder } from './manifest.ts';
@@ -75,7 +76,11 @@ describe('a correct store with ordinary habits', function () {
     assertNotAccused(await trySeeds({ ...combination, claim, workload: 'set', seed: 1281, length: 1 }));
   });
 
-  it(`is not accused: ${titleOf(real)}`, async () => assertNotAccused(await tryCommand(real)));
+  it(`is not accused: ${titleOf(real)}`, async () => {
+    // Where a titled daemon cannot be followed, the other habits are still tried.
+    const isFollowed = (name: string): boolean => name !== 'titled-daemon' || missingForMarks().length === 0;
+    assertNotAccused(await tryCommand({ ...real, habits: real.habits.filter(isFollowed) }));
+  });
 
   it(`is not accused: ${titleOf(sandboxed)}`, async function () {
     needsSandbox(this);

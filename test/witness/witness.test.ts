@@ -11,6 +11,7 @@ import { missingForFaketime } from '../../harness/runtime/process/faketime.ts';
 import { itLongUnless } from '../depth.ts';
 import { missingPython } from '../harness/guests/python/running.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
+import { missingForMarks } from '../harness/runtime/process/missingForMarks.ts';
 import { needsSandbox } from '../harness/runtime/sandbox/needsSandbox.ts';
 import { needs } from '../programs.ts';
 import type { Check } from './episode.ts';
@@ -67,10 +68,11 @@ async function assertAsClaimed(stage: Stage, runtime: Runtime): Promise<void> {
   if (problems.length > 0) assert.fail([...new Set(problems)].join('\n'));
 }
 
-function needsRuntime(context: Mocha.Context, { rows }: Stage, runtime: Runtime): void {
+function needsRuntime(context: Mocha.Context, { rows, env }: Stage, runtime: Runtime): void {
   if (runtime === 'python' || runtime === 'native') needs(context, missingPython());
   if (runtime === 'native') needs(context, [missingForNative() ?? []].flat());
   if (guests.includes(runtime)) return;
+  if (env?.['HELPERS'] !== undefined) needs(context, missingForMarks());
   if (runtime === 'namespaces') needsNamespaces(context);
   if (runtime === 'sandbox') needsSandbox(context);
   if (rows.some(({ fault }) => fault === 'clock')) needs(context, missingForFaketime());

@@ -26,7 +26,13 @@ import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { TestedNode } from './ownFiles.ts';
 import type { NodePlace, NodeProgram, ProgramOf } from './program.ts';
-import { reportsPortInUse, listeningPorts, portProblem, WrongPortDetector } from './portProblem.ts';
+import {
+  isServedByOthers,
+  reportsPortInUse,
+  listeningPorts,
+  portProblem,
+  WrongPortDetector,
+} from './portProblem.ts';
 import { localeFor } from './pathLocale.ts';
 import {
   accepts,
@@ -40,7 +46,7 @@ import {
 import type { ReadyClock } from './readyClock.ts';
 import { spawnHint } from './spawnHint.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
-import { MarkedProcesses, markVariable, nodeVariable } from './supervisor/marked.ts';
+import { MarkedProcesses, markVariable, nodeMarkOf, nodeVariable } from './supervisor/marked.ts';
 import { within } from './supervisor/processGroup.ts';
 import type { SupervisorClient } from './supervisorClient.ts';
 import { tailOf } from './tailOf.ts';
@@ -282,6 +288,16 @@ export class NodeSlot implements TestedNode {
     removeKept(this.temporary);
     // A removed node keeps its port until now, so that a stale request cannot reach a different node.
     if (!this.options.isPortFixed) releasePort(this.place.port);
+  }
+
+  /** Throws if signals would miss the node's server: a daemon that has shed its environment, where it has no other mark. */
+  requireReach(): void {
+    if (!this.isUp || nodeMarkOf(this.group) !== undefined) return;
+    if (this.options.program(this.place).hasJournal === true) return;
+    if (isServedByOthers(this.place.port, this.processes(), this.options.network?.tablesOf(this.node)))
+      throw new Error(
+        `the server of ${this.node} is a daemon that Ordeal cannot follow on this machine, and will outlive the run; keep it in the foreground, or install prlimit (util-linux) and leave ulimit -x unlimited`,
+      );
   }
 
   private processes(): readonly number[] {

@@ -1,6 +1,6 @@
 /** Diagnoses why a node cannot bind its port, or listens on the wrong one. */
 import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
-import { isLinux, socketInodes, tcpSockets } from '../platform.ts';
+import { isLinux, readProc, socketInodes, tcpSockets } from '../platform.ts';
 
 /** Whether a node's error output reports a port in use. */
 export function reportsPortInUse(stderrTail: string): boolean {
@@ -18,6 +18,14 @@ export function portProblem(stderrTail: string, port: number, network?: string):
   const onPort = sockets.filter((socket) => socket.port === port);
   if (onPort.some(({ isListening }) => isListening)) return 'taken';
   return onPort.length > 0 ? 'old-connections' : 'another-port';
+}
+
+/** Whether something listens on the port, although these processes certainly listen on none. Linux only. */
+export function isServedByOthers(port: number, processes: readonly number[], network?: string): boolean {
+  // Whoever may read a process's environment may also list its sockets.
+  if (!isLinux || processes.some((id) => readProc(id, 'environ') === null)) return false;
+  if (listeningPorts(processes, network).length > 0) return false;
+  return (tcpSockets(network) ?? []).some((socket) => socket.isListening && socket.port === port);
 }
 
 /** The ports that these processes listen on. Linux only. */

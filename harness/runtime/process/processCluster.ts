@@ -325,6 +325,8 @@ export class ProcessCluster implements DrivenCluster {
   }
 
   private execute(action: Exclude<ClusterAction, { kind: 'create' }>): Promise<void> {
+    if (action.kind === 'kill' || action.kind === 'stop' || action.kind === 'pause')
+      this.slot(action.node).requireReach();
     switch (action.kind) {
       case 'discard':
         return this.slot(action.node).discard();

@@ -8,9 +8,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../base/ids.ts';
 import type { Bypass, BypassObservations } from '../../../contract/evidence.ts';
-import { isLinux, socketInodes } from '../../platform.ts';
+import { isLinux, processIds, socketInodes, stateOf } from '../../platform.ts';
 import type { LinkTraffic } from '../links/link.ts';
 import type { NodePlace } from '../program.ts';
+import { nodeMarkOf } from '../supervisor/marked.ts';
 import { ProcessTrees } from '../supervisor/processTrees.ts';
 import { NodeSockets } from './nodeSockets.ts';
 import { OwnConnections, portPair, type PortPair } from './ownConnections.ts';
@@ -47,7 +48,7 @@ const listingMs = 1000;
 export class BypassWatch {
   private readonly cluster: WatchedCluster;
   private readonly sockets: NodeSockets;
-  private readonly trees = new ProcessTrees();
+  private readonly trees = new ProcessTrees({ processIds, stateOf, markOf: nodeMarkOf });
   private readonly stopping = new AbortController();
   /** Resolves to whether the tables could be watched to the end. */
   private readonly watching: Promise<boolean>;

@@ -20,6 +20,11 @@ export const markVariable = 'ORDEAL_CLUSTER';
 /** Marks the processes of a user's program with their node id. */
 export const nodeVariable = 'ORDEAL_NODE';
 
+/** The process's limit on file locks, if that is the mark of some node. */
+export function nodeMarkOf(id: number): string | undefined {
+  return lockLimitOf(id)?.match(/^1\d{18}$/)?.[0];
+}
+
 export class MarkedProcesses {
   private readonly variables: readonly string[];
   /** A node's limit on file locks. It starts with 14 digits, which are all that a cluster has. */
@@ -40,7 +45,7 @@ export class MarkedProcesses {
 
   /** The live processes that are marked or in the group, with their descendants. O(processes on the machine). */
   find(group: number | null = null): readonly ProcessState[] {
-    const byLimit = processIds().filter((id) => lockLimitOf(id)?.startsWith(this.digits));
+    const byLimit = processIds().filter((id) => nodeMarkOf(id)?.startsWith(this.digits));
     return liveProcessesOf(group, [...byLimit, ...processesWithVariables(this.variables)]);
   }
 

@@ -38,9 +38,13 @@ export function liveProcessesOf(group: number | null, others: readonly number[])
   return [...addDescendants(found, all)].filter(({ state }) => !'ZX'.includes(state));
 }
 
-/** A process and its descendants. */
-export function processTreeOf(root: number, all: readonly ProcessState[]): readonly ProcessState[] {
-  const tree = new Set(all.filter(({ id, parent }) => id === root || parent === root));
+/** A process and its descendants. `orphans` are those that have lost their parent. */
+export function processTreeOf(
+  root: number,
+  all: readonly ProcessState[],
+  orphans: readonly ProcessState[] = [],
+): readonly ProcessState[] {
+  const tree = new Set([...all.filter(({ id, parent }) => id === root || parent === root), ...orphans]);
   return [...addDescendants(tree, all)];
 }
 

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeId, type NodeId } from '../../../../harness/base/ids.ts';
-import { isLinux, lockLimitOf, stateOf as processOf } from '../../../../harness/runtime/platform.ts';
+import { lockLimitOf, stateOf as processOf } from '../../../../harness/runtime/platform.ts';
+import { BypassWatch } from '../../../../harness/runtime/process/bypass/bypassWatch.ts';
 import { missingForFaketime, prepareFaketime } from '../../../../harness/runtime/process/faketime.ts';
 import {
   startCluster,
@@ -14,8 +15,9 @@ import type { NodeProgram } from '../../../../harness/runtime/process/program.ts
 import { Bubblewrap, nodeLimits } from '../../../../harness/runtime/sandbox/bubblewrap.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { eventually } from '../../../eventually.ts';
-import { needs } from '../../../programs.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 import { needsSandbox } from '../sandbox/needsSandbox.ts';
+import { missingForMarks } from './missingForMarks.ts';
 import { isAlive, stateOf } from './toyNode.ts';
 
 const n1 = nodeId(1);
@@ -40,13 +42,27 @@ const timer = setInterval(() => {
   require('node:net').createServer((socket) => socket.destroy()).listen(Number(port), '127.0.0.1');
 }, 5);`;
 
+/** Linux shows it as a zombie, since its first thread has ended. It listens only after that. */
+const threaded = `
+import ctypes, os, signal, socket, sys, threading, time
+def serve():
+    while ') Z' not in open('/proc/self/stat').read(): time.sleep(0.005)
+    listener = socket.create_server(('127.0.0.1', int(sys.argv[1])))
+    signal.sigwait([signal.SIGTERM])
+    time.sleep(0.2)
+    open('saved', 'w').close()
+    os._exit(0)
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+threading.Thread(target=serve).start()
+ctypes.CDLL(None).pthread_exit(None)`;
+
 describe('a node with a start script and a daemon', () => {
   let cluster: ProcessCluster;
   afterEach(() => cluster?.close());
   const folder = temporaryFolder();
 
   before(function () {
-    needs(this, isLinux ? [] : ['Linux']);
+    needs(this, missingForMarks());
   });
 
   async function start(
@@ -115,6 +131,46 @@ describe('a node with a start script and a daemon', () => {
       assert.equal(readFileSync(fileOf(n1, 'saved'), 'utf8'), 'daemon\ndaemon\n');
       assert.ok(performance.now() - startedMs < 60_000, 'before its time is up');
     });
+
+  it('has not stopped while a thread outlasts the first one of its process', async function () {
+    needs(this, missingProgram('python3'));
+    await start({
+      program: ({ port }) => ({
+        command: ['sh', '-c', '"$@"; exit', 'sh', 'python3', '-c', threaded, `${port}`],
+      }),
+    });
+    await perform('stop');
+    assert.ok(existsSync(fileOf(n1, 'saved')));
+  });
+
+  /** The server itself is the daemon. */
+  const detachedServer =
+    (prefix: string): ClusterOptions['program'] =>
+    ({ port }) => {
+      const code = `fs.writeFileSync('daemon.pid', String(process.pid)); net.createServer((socket) => socket.destroy()).listen(${port}, '127.0.0.1')`;
+      const script = `${prefix} (setsid env -i "$@" &); exec sleep 600`;
+      return { command: ['bash', '-c', script, 'bash', process.execPath, '-e', code] };
+    };
+
+  it('is watched whole for connections around its links', async function () {
+    needs(this, missingProgram('bash'));
+    await start({ nodes: 2, program: detachedServer('') });
+    assert.deepEqual(await new BypassWatch(cluster, () => undefined).stop(), {});
+  });
+
+  it('says that faults cannot reach a server that has no mark', async function () {
+    needs(this, missingProgram('bash'));
+    await start({ program: detachedServer('ulimit -x 1000;') });
+    try {
+      for (const kind of ['pause', 'stop', 'kill'] as const) {
+        const problems = await cluster.perform([{ kind, node: n1 }]);
+        assert.match(problems.join(), /cannot follow.*in the foreground/, kind);
+        assert.equal(cluster.state(n1), 'up');
+      }
+    } finally {
+      process.kill(daemonOf(n1), 'SIGKILL');
+    }
+  });
 
   it('is killed when its time to stop is up', async () => {
     await start({ stopGraceMs: 100 }, 'deaf');
