@@ -1,5 +1,5 @@
-/** Says when a campaign has failed often enough to stop, or has met a storm. */
-import { message, phraseOf, type Phrase } from '../contract/messages/index.ts';
+/** Says when a campaign has failed often enough to stop, or has met storms. */
+import { inEnglish, message, phraseOf, type Phrase } from '../contract/messages/index.ts';
 import { stoppedGaps } from '../results/evidence/campaign.ts';
 import { isOnlyInState } from './kinds.ts';
 import type { Summary } from './trials/tally.ts';
@@ -17,18 +17,20 @@ export const ofSlowPrograms: Limits = { plain: 5, all: 20 };
 export const firstFailure: Limits = { plain: 1, all: 1 };
 export const anyFailures: Limits = { plain: Infinity, all: Infinity };
 
+/** One may need the rare faults of its seed, and the other seeds may still find a violation. */
+const stormsMax = 2;
+
 export class FailureLimit {
   private readonly limits: Limits;
-  private readonly stopsAtStorm: boolean;
-  private storm: { readonly text: string; readonly phrase: Phrase } | undefined;
+  private calmStorm: Phrase | undefined;
+  private storms = 0;
   private done = 0;
   private plain = 0;
   private failures = 0;
   private suspects = 0;
 
-  constructor(limits = ofSlowPrograms, stopsAtStorm = false) {
+  constructor(limits = ofSlowPrograms) {
     this.limits = limits;
-    this.stopsAtStorm = stopsAtStorm;
   }
 
   isReachedWith(trial: Trial): boolean {
@@ -37,24 +39,29 @@ export class FailureLimit {
     if (trial.kind !== null) this.failures++;
     if (trial.kind !== null && !isOnlyInState(trial)) this.plain++;
     if (this.plain >= this.limits.plain || this.failures + this.suspects >= this.limits.all) return true;
-    if (!this.stopsAtStorm || trial.storm === undefined) return false;
-    this.storm = { text: trial.storm, phrase: phraseOf(trial, trial.storm) };
-    return true;
+    // A pass rests on the seeds, so a directed test without a verdict ends nothing.
+    if (trial.test !== undefined) return false;
+    if (trial.isStormy) this.storms++;
+    if (trial.calmStorm !== undefined) this.calmStorm = phraseOf(trial, trial.calmStorm);
+    return this.isAtStorm;
   }
 
-  /** The few seeds before a storm earn no pass, and the storm is the reason. */
+  private get isAtStorm(): boolean {
+    return this.calmStorm !== undefined || this.storms >= stormsMax;
+  }
+
+  /** For a campaign that this has stopped. After a storm without faults, its one seed may have passed, which is too little. */
   judged(summary: Summary): Summary {
-    const { storm } = this;
-    if (storm === undefined || summary.valid === false) return summary;
-    const gaps = summary.firstUnknown?.reason === storm.text ? [] : stoppedGaps(storm.phrase);
-    const caveats = summary.caveats.filter((text) => text !== storm.text);
-    return { ...summary, valid: 'unknown', gaps, caveats };
+    const { calmStorm } = this;
+    if (calmStorm === undefined || summary.valid === false) return summary;
+    const caveats = summary.caveats.filter((text) => text !== inEnglish(calmStorm));
+    return { ...summary, valid: 'unknown', gaps: stoppedGaps(calmStorm), caveats };
   }
 
   /** Why not all `seeds` have run. Without a number, they were to go on until a budget was used up. */
   note(seeds: number | undefined): Phrase {
     const { done, failures, suspects } = this;
-    if (this.storm !== undefined) return message('stopped-at-storm');
+    if (this.isAtStorm) return message('stopped-at-storm');
     if (seeds === undefined) return message('stopped-within-budget', { count: failures + suspects });
     if (this.limits === firstFailure) return message('stopped-at-failure', { done, seeds });
     return suspects === 0

@@ -87,32 +87,32 @@ export async function programSubject(
     );
   }
   const first = (usual && working.get(simulator)) ?? {};
-  const stormLimit = usual && afterFirstRun(usual, first);
+  const setupOf = (each: TrialPlan): RunSetup & { readonly run: PlannedRun } => {
+    const hasSteadyNetwork = isSteady(each.personality.network.latency);
+    const run = runnerOf(each, { sampling: 'reported', hasSteadyNetwork });
+    const isLimited = usual !== undefined && applies('lasting-storms', each.revision);
+    return { ...runSetupOf(each, run), run, ...(isLimited && { stormLimit: afterFirstRun(usual, first) }) };
+  };
   return {
     campaign,
     options,
     simulateRun: simulate,
     async debug(each, request) {
       const debugged = new DebuggedRun(request);
-      const run = runnerOf(each, { sampling: 'reported' });
-      const setup = { ...runSetupOf(each, run), trace: new Trace(), debugged };
       try {
-        const { hash } = await simulate(each, setup);
+        const { hash } = await simulate(each, { ...setupOf(each), trace: new Trace(), debugged });
         return debugged.hasQuit ? null : hash;
       } finally {
         await debugged.close();
       }
     },
     async simulate(each, trace, onNote) {
-      const hasSteadyNetwork = isSteady(each.personality.network.latency);
-      const run = runnerOf(each, { sampling: 'reported', hasSteadyNetwork });
-      const onStep = onNote && noteTaker(each.config.seed, run, onNote);
-      const isLimited = applies('lasting-storms', each.revision);
-      const setup = { ...runSetupOf(each, run), trace, onStep, ...(isLimited && { stormLimit }) };
-      const simulated = await simulate(each, setup);
+      const setup = setupOf(each);
+      const onStep = onNote && noteTaker(each.config.seed, setup.run, onNote);
+      const simulated = await simulate(each, { ...setup, trace, onStep });
       // No earlier run has shown that the program starts. The run's clock stands still until it has.
       if (isFunction && simulated.failure?.timeNs === 0) throw startError(simulated.failure, simulated);
-      return withEveryFailure(isLimited ? withStorm(simulated, first.storm) : simulated, run);
+      return withEveryFailure(withStorm(simulated, setup.stormLimit && first.storm), setup.run);
     },
   };
 }
@@ -131,7 +131,7 @@ export async function functionSubject(options: CampaignOptions): Promise<SimSubj
 }
 
 function withStorm(simulated: Simulated, storm: Phrase | undefined): Simulated {
-  if (storm === undefined || simulated.storm !== undefined) return simulated;
+  if (storm === undefined) return simulated;
   return {
     ...simulated,
     caveats: [...(simulated.caveats ?? []), message('storm-without-faults', { storm })],

@@ -6,6 +6,7 @@ import { schemaProblems } from '../contract/schemas/validate.ts';
 import { StatementTally } from '../simulator/statements.ts';
 import type { Trial } from './trials/trial.ts';
 import { Tally } from './trials/tally.ts';
+import { anyFailures, FailureLimit, firstFailure } from './failureLimit.ts';
 import { refusalCaveatOf, withCaveat } from './fallback.ts';
 import { simResultOf, type SeedRange, type SimResult, type SimShard } from './result.ts';
 import { ProvenStalls } from './stallSearch.ts';
@@ -70,7 +71,8 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   const tally = new Tally();
   const stalls = new ProvenStalls();
   const trials = shards.flatMap((shard) => shard.trials).sort((one, other) => one.seed - other.seed);
-  const last = first.stopsAtFailure ? trials.find(({ kind }) => kind !== null) : undefined;
+  const limit = new FailureLimit(first.stopsAtFailure ? firstFailure : anyFailures);
+  const last = trials.find((trial) => limit.isReachedWith(trial));
   const counted = last === undefined ? trials : trials.slice(0, trials.indexOf(last) + 1);
   // A directed test runs before its seed.
   const needed =
@@ -81,9 +83,9 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
       `${needed - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,
     );
   const seedsPerMinute = results.reduce((sum, result) => sum + result.seedsPerMinute, 0);
-  const summary = tally.summary();
+  const summary = needed < seeds.count ? limit.judged(tally.summary()) : tally.summary();
   const caveats: Phrase[] = [...summary.caveats];
-  if (needed < seeds.count) caveats.push(message('stopped-at-failure', { done: needed, seeds: seeds.count }));
+  if (needed < seeds.count) caveats.push(limit.note(seeds.count));
   return withCaveat(simResultOf(withCoded({ ...summary, caveats }), seedsPerMinute, flags), fallback);
 }
 

@@ -155,7 +155,7 @@ async function runCampaign(
       options.onFirstFailure?.(simFailureOf(trial, flags));
     if (shard !== undefined) addToShard(trials, trial);
     if (tally.seeds > 0) report();
-    if (limit?.isReachedWith(trial) === true && tally.seeds < range.count) enough.abort();
+    if (limit.isReachedWith(trial) && tally.seeds < range.count) enough.abort();
   };
   // A reference model's stall is cheap, and the first has to be proved anyway.
   const mayStallTwice = all.count > 1 && stopsAtFailure !== true;
@@ -175,9 +175,9 @@ async function runCampaign(
     const { feature } = error.refused;
     notes.push(message('stopped-at-refusal', { seed: range.first + tally.seeds, feature }));
   }
-  if (enough.signal.aborted) notes.push(limit!.note(overdue === undefined ? range.count : undefined));
+  if (enough.signal.aborted) notes.push(limit.note(overdue === undefined ? range.count : undefined));
   if (options.signal?.aborted) notes.push(...slow.interruptions());
-  const summary = limit?.judged(tally.summary()) ?? tally.summary();
+  const summary = enough.signal.aborted ? limit.judged(tally.summary()) : tally.summary();
   const caveats = [...summary.caveats, ...notes];
   const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
   if (shard === undefined) return storeFirstFinding(result, workers, options);
@@ -229,16 +229,13 @@ async function addFailoverSeed(workers: Workers, range: SeedRange, tally: Tally)
   return [message('failover-seed-added', { seed })];
 }
 
-/** Undefined if every seed runs. */
 function failureLimitOf(
   { stopsAtFailure, seeds, shard }: SimOptions,
-  flags: CampaignOptions,
-): FailureLimit | undefined {
-  const isOpenEnded = selectsProgram(flags) && seeds === undefined && shard === undefined;
-  if (stopsAtFailure) return new FailureLimit(firstFailure, isOpenEnded);
-  return isOpenEnded
-    ? new FailureLimit(flags.isSlow === true ? ofSlowPrograms : anyFailures, true)
-    : undefined;
+  { isSlow }: CampaignOptions,
+): FailureLimit {
+  if (stopsAtFailure) return new FailureLimit(firstFailure);
+  const isOpenEnded = seeds === undefined && shard === undefined;
+  return new FailureLimit(isSlow === true && isOpenEnded ? ofSlowPrograms : anyFailures);
 }
 
 export function validate(options: SimOptions): void {

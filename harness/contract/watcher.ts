@@ -37,6 +37,8 @@ export interface Watcher {
   readonly waitsFor?: Wait | undefined;
   /** The writes outside the history that have succeeded. */
   readonly acceptedProbes?: number;
+  /** The highest that a node has shown. */
+  readonly highestTerm?: number;
   /** Called only if the network tells the kinds of messages apart. */
   onSend(from: NodeId, to: NodeId, kind: string, isLearnt: boolean): boolean;
   onArrival(from: NodeId, to: NodeId, text: () => string): boolean;

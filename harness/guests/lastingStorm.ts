@@ -14,9 +14,13 @@ import { backlog, exampleOf, requestIn } from './storm.ts';
 const outageUs = 2e6;
 /** An outage may bring retries, so it allows this many times the rate of the busiest link before. */
 export const retryFactor = 2;
+/** Terms that rise faster come from a timer that keeps firing. Its requests may be as few as heartbeats, but never end. */
+const termsPerSecondMax = 20;
 
 interface Observed extends Pick<Simulation, 'history' | 'scheduler'> {
-  readonly feed?: { readonly watcher: Pick<Watcher, 'waitsFor' | 'acceptedProbes'> } | undefined;
+  readonly feed?:
+    | { readonly watcher: Pick<Watcher, 'waitsFor' | 'acceptedProbes' | 'highestTerm'> }
+    | undefined;
 }
 
 /** Some time of the run. `surplus` counts the messages that were beyond the allowance of their link. */
@@ -40,6 +44,7 @@ export class LastingStorm {
   private highestCount = 0;
   /** What that was at the last success. */
   private servingCount = 0;
+  private servingTerm = 0;
   /** The method and path of the last HTTP request beyond the allowance. */
   private request: string | undefined;
   private seenEvents = 0;
@@ -73,8 +78,7 @@ export class LastingStorm {
     whole.messages++;
     sinceSuccess.messages++;
     if (count > limit.perLink) whole.surplus++;
-    if (isOutage && count > Math.max(limit.perLinkInOutage, retryFactor * this.servingCount))
-      sinceSuccess.surplus++;
+    if (isOutage && count > this.perLinkInOutage) sinceSuccess.surplus++;
     if (whole.surplus + sinceSuccess.surplus > surplusBefore)
       this.request = requestIn(content) ?? this.request;
     const stormy = [whole, sinceSuccess].find(({ surplus }) => surplus > this.surplusMax);
@@ -85,6 +89,13 @@ export class LastingStorm {
       outcome: stormy === whole ? '' : message('storm-without-success'),
       example: exampleOf(this.request),
     });
+  }
+
+  private get perLinkInOutage(): number {
+    const { scheduler, feed } = this.simulation;
+    const terms = (feed?.watcher.highestTerm ?? 0) - this.servingTerm;
+    if (terms > (termsPerSecondMax * (scheduler.nowUs - this.sinceSuccess.fromUs)) / 1e6) return 0;
+    return Math.max(this.limit.perLinkInOutage, retryFactor * this.servingCount);
   }
 
   /** Each event of a client may cause a message to every node, and each success may be passed on between all of them. */
@@ -105,7 +116,7 @@ export class LastingStorm {
   }
 
   private readHistory(): void {
-    const { history, scheduler } = this.simulation;
+    const { history, scheduler, feed } = this.simulation;
     for (; this.seenEvents < history.length; this.seenEvents++) {
       const { type, process } = history[this.seenEvents]!;
       if (process === 'nemesis' || type === 'invoke') continue;
@@ -113,6 +124,7 @@ export class LastingStorm {
       if (this.isFailing) continue;
       this.successes++;
       this.servingCount = this.highestCount;
+      this.servingTerm = feed?.watcher.highestTerm ?? 0;
       this.sinceSuccess = { fromUs: scheduler.nowUs, messages: 0, surplus: 0 };
     }
   }

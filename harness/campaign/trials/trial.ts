@@ -36,6 +36,7 @@ import type { PlannedRun } from '../../run/plannedRun.ts';
 import type { RunTimings } from '../../run/runnerOptions.ts';
 import { simulate, type RunSetup, type Simulated, type SimulationSetup } from '../../simulator/simulation.ts';
 import type { Trace } from '../../simulator/trace.ts';
+import { applies } from '../../contract/revisions.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
 import { seedAccount, type SeedAccount } from './account.ts';
@@ -97,8 +98,10 @@ export interface Trial extends Coded {
   readonly whyVacuous?: string;
   /** The run was stopped early, for the reason in `unknown`. */
   readonly isAbandoned?: true;
-  /** What was seen, if it was abandoned in a storm, or if the program had one even without faults. */
-  readonly storm?: string;
+  /** That reason is a storm. */
+  readonly isStormy?: true;
+  /** What was seen, if the program had a storm even without faults. */
+  readonly calmStorm?: string;
   /** The reason in `unknown` is a violation that rests on an assumption. */
   readonly isAssumed?: true;
   /** The reason in `unknown` is a stall that was not waited out. */
@@ -223,7 +226,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(plan.inCampaign && outcome === 'passed' ? syncWarnings(plan) : []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
   ];
-  const storm = simulated.storm ?? caveats.find(isCalmStorm);
+  const calmStorm = caveats.find(isCalmStorm);
   return withCoded({
     seed: plan.config.seed,
     profile: plan.simProfile.name,
@@ -238,7 +241,8 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(results.traffic && { traffic: results.traffic }),
     ...(plan.inCampaign && outcome !== 'failed' && { account: seedAccount(plan, history, results) }),
     ...(caveats.length > 0 && { caveats }),
-    ...(storm !== undefined && { storm }),
+    ...(simulated.storm !== undefined && applies('lasting-storms', plan.revision) && { isStormy: true }),
+    ...(calmStorm !== undefined && { calmStorm }),
     ...(sampled && { invariants: sampled.invariants }),
     outcome,
     kind: null,

@@ -17,6 +17,7 @@ export class ClusterWatch implements Watcher {
   repeated: RepeatedMessages | undefined;
   waitsFor: Wait | undefined;
   acceptedProbes = 0;
+  highestTerm = 0;
   /** Set for a system that names its protocol and shows no state. The answers to the polls for its leader are then its views. */
   readonly followsStatus: boolean;
   readonly traffic = new TrafficLeader();
@@ -102,6 +103,7 @@ export class ClusterWatch implements Watcher {
   onView(node: NodeId, view: NodeView): boolean {
     this.hasRoles ||= view.isLeader === true;
     this.showsFollowersCommit ||= commitsAsFollower(this.views.get(node), view);
+    this.highestTerm = Math.max(this.highestTerm, view.term);
     this.views.set(node, view);
     if (view.isLearner === true) this.learners.add(node);
     else this.learners.delete(node);

@@ -49,9 +49,9 @@ describe('a Raft that serves', () => {
   });
 
   itLong('has no verdict after its first seed if it sends without a pause', async () => {
-    const { valid, seeds, gaps, firstUnknown, caveats } = await campaignOf([neverPauses], {});
+    const { valid, seeds, gaps, firstUnknown, caveats } = await campaignOf([neverPauses], { seeds: 40 });
     assert.deepEqual([valid, seeds], ['unknown', 1]);
     assert.match(firstUnknown?.reason ?? gaps[0]!.text, /a storm of requests: .* such as POST \/append/);
-    assert.match(caveats.at(-1)!, /^stopped at the first storm/);
+    assert.match(caveats.at(-1)!, /^stopped early, since storms/);
   });
 });

@@ -108,9 +108,9 @@ export const simulatorMessages = {
     es: ({ storm }) => `una ejecución sin fallos terminó en ${storm}`,
   }),
   'stopped-at-storm': entry({
-    en: () => 'stopped at the first storm, since each takes long to simulate; with --seeds, every seed runs',
+    en: () => 'stopped early, since storms take long to simulate; --seeds 1 runs any one seed',
     es: () =>
-      'se detuvo en la primera avalancha, porque cada una tarda en simularse; con --seeds se ejecutan todas las semillas',
+      'se detuvo antes de tiempo, porque las avalanchas tardan en simularse; --seeds 1 ejecuta una semilla cualquiera',
   }),
   'storm-example': entry<Texts<'request'>>({
     en: ({ request }) => `, such as ${request}`,
