@@ -142,6 +142,16 @@ export const delays: Check = (episode) => {
   assertEach([{ leastMs, mostMs }], () => fits, 'the delays do not fit the parameters');
 };
 
+/** On a busy machine, any one ping may be late. */
+export const longerDelays: Check = (episode) => {
+  const { delayMs, jitterMs = 0 } = episode.params as { delayMs: number; jitterMs?: number };
+  const arrived = pathsBy(episode, 'datagram').flatMap((path) => arrivals(episode, path, episode.during));
+  assertNone(
+    arrived.filter((note) => delayOf(note) > delayMs + jitterMs + travelMs),
+    'pings were delayed by more than the parameters allow',
+  );
+};
+
 export const limitedBytes: Check = (episode) => {
   const [fromMs, toMs] = episode.during;
   const allowed = ((episode.params['bytesPerSecond'] as number) * (toMs - fromMs)) / 1000;

@@ -56,6 +56,7 @@ const lossyCut: Expectation = {
 const delayed: Expectation = {
   sees: [...onlyThoseLinks, link.delays, link.everyPingInTheEnd],
   never: [link.orderlyEnds, link.resets],
+  neverSimulated: [link.longerDelays],
 };
 const throttled: Expectation = { ...delayed, sees: [link.limitedBytes, link.everyPingInTheEnd] };
 const paused: Expectation = {
