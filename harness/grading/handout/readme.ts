@@ -55,6 +55,8 @@ Ordeal then finds the leader there, and checks Raft's invariants, such as one le
     'The rubric requires this state: if it is missing or does not follow the node, you lose every item that checks it.',
   faults: `The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
 nodes. A killed node restarts in the same folder, so its files survive.`,
+  sizes:
+    'Most tests use three nodes, but some random runs use four or five. Take the size of the cluster from the list of peers.',
   anySpeed:
     'Speed does not count: the tests adapt to your timeouts, as long as no step takes your program more than 30 s.',
   speedLimit: (seconds: number) =>
@@ -112,6 +114,8 @@ Así Ordeal encuentra al líder y comprueba los invariantes de Raft, como que ha
     'La rúbrica exige este estado: si falta o no refleja el nodo, pierdes todos los criterios que lo comprueban.',
   faults: `Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
 caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus archivos.`,
+  sizes:
+    'La mayoría de las pruebas usan tres nodos, pero algunas ejecuciones aleatorias usan cuatro o cinco. Deduce el tamaño del clúster de la lista de pares.',
   anySpeed:
     'La velocidad no cuenta: las pruebas se adaptan a tus tiempos de espera, siempre que ningún paso le lleve a tu programa más de 30 s.',
   speedLimit: (seconds) =>
@@ -158,6 +162,7 @@ export function readme(spec: ReadmeSpec): string {
     starter && typeof rubric.state === 'object' && rubric.state.atomic === true && words.stateAtomic,
     starter && rubric.state && words.stateRequired,
     model !== undefined && words.faults,
+    rubric.nodes === undefined && rubric.items.some(({ random }) => random?.variesSize) && words.sizes,
     // Functions have their own deadlines.
     model !== undefined && (!hasFunctions || rubric.withinSeconds !== undefined) && speedRules(rubric, words),
     ...aboutGrading(

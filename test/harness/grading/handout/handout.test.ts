@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import type { Rubric } from '../../../../harness/contract/grading.ts';
 import { handoutFiles } from '../../../../harness/grading/handout/handout.ts';
 import { writeHandout } from '../../../../harness/grading/handout/writeHandout.ts';
+import { leaderFollower, raft } from '../../../../harness/grading/rubrics/builtin/leaders.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
 import { readSubmission } from '../../../../harness/targets/submission/manifest.ts';
@@ -37,6 +38,14 @@ describe('the files of a hand-out', () => {
       ];
       assert.deepEqual(stated, [model === 'raft', model === 'raft']);
     }
+  });
+
+  it('say that the size varies, unless the rubric fixes it', () => {
+    const says = (rubric: Rubric): boolean =>
+      handoutFiles({ rubric, model: 'raft', template: 'node', language: 'en' })['README.md']!.includes(
+        'four or five',
+      );
+    assert.deepEqual([raft, { ...raft, nodes: 3 }, leaderFollower].map(says), [true, false, false]);
   });
 
   it('reveal no hidden item or seed', () => {
