@@ -153,7 +153,9 @@ async function performWork(
   let seen: RecordedRun | undefined;
   const noting: SimSubject = {
     ...subject,
-    simulate: (plan) => subject.simulate(plan, undefined, sendNote),
+    // The run that tries a size is none of the seeds, so nothing would report its end.
+    simulate: (plan) =>
+      subject.simulate(plan, undefined, task.seeds.includes(plan.config.seed) ? sendNote : undefined),
     onUnrepeated(plan, simulated) {
       if (!withUnrepeated.has(subject)) seen = untracedRecording(subject, plan, simulated);
       withUnrepeated.add(subject);

@@ -111,7 +111,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
     if (!hasWarned) for (const assumption of assumptions) options.onWarning?.(assumption);
     hasWarned = true;
     const result = withCaveat(await runCampaign(workers, all, options, overdue), workers.fallback);
-    return budget === undefined ? result : withCovered(result, all.first, workers.options);
+    return budget === undefined ? result : withCovered(result, all, workers.options);
   });
 }
 
@@ -206,8 +206,10 @@ function progressReporter(
     });
 }
 
-function withCovered(result: SimResult, first: number, flags: CampaignOptions): SimResult {
-  const count = result.seeds;
+function withCovered(result: SimResult, all: SeedRange, flags: CampaignOptions): SimResult {
+  // The seed that is added for a failover need not be the next one.
+  const { first } = all;
+  const count = Math.min(result.seeds, all.count);
   if (count === 0) return result;
   const repro = simReproLine(flags, { seed: first, seeds: count, profile: flags.profile });
   return { ...result, covered: { first, count, repro } };
