@@ -86,6 +86,10 @@ export interface RunObservations {
   readonly rejectedKinds?: readonly string[];
   /** Set if a store with siblings acknowledged a write without a context. The client then kept its older one. */
   readonly writesLackContext?: true;
+  /** Set if no response gave a client a context, so that a request held nothing but its own arguments. */
+  readonly lacksContexts?: true;
+  /** The longest time from the first link of a partition being opened to its `stop-partition` event. */
+  readonly healingLagNs?: number;
   /** The replies that the adapter knew, against which those that it did not know are compared. */
   readonly replyPatterns?: ReplyPatterns;
   readonly leader?: LeaderObservations;

@@ -54,6 +54,8 @@ type FaultsReport = Exclude<
 const interruptedRestartMs = 8000;
 
 export class FaultInjection implements DirectedFaults {
+  /** See `RunObservations`. */
+  healingLagNs: number | undefined;
   readonly leaderWatch: LeaderWatch;
   readonly warnings: Phrase[] = [];
   private readonly parts: Parts;
@@ -330,6 +332,8 @@ export class FaultInjection implements DirectedFaults {
   private follow({ events, actions }: NemesisStep): void {
     const { port, onHealed } = this.parts;
     for (const event of this.failedStarts.attachTo(events)) {
+      const lagNs = port.nowNs - (this.actingSinceNs ?? port.nowNs);
+      if (event.f === 'stop-partition') this.healingLagNs = Math.max(this.healingLagNs ?? 0, lagNs);
       this.record(this.withDuration(event));
       this.hold?.onEvent(event, this.nowMs);
     }

@@ -83,7 +83,8 @@ export class Runner implements Run {
     const { port, faults, watching } = this.parts;
     const observed = { ordered: port.ordered.counts };
     for (const part of watching) Object.assign(observed, part.observed);
-    return { ...observed, leader: faults.leaderWatch.observed, ...this.followUps?.observed };
+    const healing = faults.healingLagNs !== undefined && { healingLagNs: faults.healingLagNs };
+    return { ...observed, ...healing, leader: faults.leaderWatch.observed, ...this.followUps?.observed };
   }
 
   get isProbing(): boolean {

@@ -3,6 +3,7 @@ import { budgetUsedUp, memoryUsedUp } from '../../checkers/conclude.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { isAssumed, type Gap, type Results } from '../../contract/results.ts';
+import { hasCrossing } from '../../results/evidence/crossings.ts';
 import { lacksService } from '../../results/evidence/service.ts';
 import { isVacuous, type RunOutcome } from '../../results/manyRuns.ts';
 import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
@@ -14,10 +15,11 @@ interface Circumstances {
   readonly isGenerated: boolean;
 }
 
-/** A run that may be a violation is never vacuous, since a pass can do without those. */
+/** A run that may be a violation, or in which a value crossed a cut, is never vacuous, since a pass can do without those. */
 export function outcomeOfRun(results: Results, recorded: Recorded, circumstances: Circumstances): RunOutcome {
   const outcome = outcomeOfStanding(results, recorded, circumstances);
-  return isAssumed(results) && (isVacuous(outcome) || outcome === 'missed') ? 'undecided' : outcome;
+  const isNeeded = isAssumed(results) || hasCrossing(results);
+  return isNeeded && (isVacuous(outcome) || outcome === 'missed') ? 'undecided' : outcome;
 }
 
 function outcomeOfStanding(

@@ -107,7 +107,7 @@ export class Tally {
     else if (this.accepts(trial)) this.addTest(trial);
   }
 
-  /** A pass rests on the seeds, so a test can only prevent one: by a violation, or by what may be one. */
+  /** A pass rests on the seeds, so a test can only prevent one: by a violation, by what may be one, or by a cut that leaks. */
   private addTest(trial: Trial): void {
     // One mistake may keep many tests from being met, and the first says enough.
     const hasWarned = this.tests.some(({ caveats = [] }) => caveats.length > 0);
@@ -116,7 +116,8 @@ export class Tally {
     for (const file of trial.statements ?? []) this.statements.add(file);
     if (trial.outcome === 'failed') this.failures.push(trial);
     if (trial.isAssumed) this.firstAssumed = earlierOf(this.firstAssumed, trial);
-    if (trial.outcome === 'failed' || trial.isAssumed)
+    if (trial.hasCrossing) this.firstUnknown = earlierOf(this.firstUnknown, trial);
+    if (trial.outcome === 'failed' || trial.isAssumed || trial.hasCrossing)
       this.totals = withRun(this.totals, { outcome: trial.outcome });
   }
 

@@ -2,6 +2,7 @@
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
 import { assumedSkewWarnings } from '../../engine/assumedSkew.ts';
+import { hasCrossing } from '../../results/evidence/crossings.ts';
 import { takeoverAdvice } from '../../results/evidence/failover.ts';
 import { sharedFolderWarnings } from '../../results/evidence/links.ts';
 import { singleNodeWarnings } from '../../checkers/objects/convergence.ts';
@@ -104,6 +105,8 @@ export interface Trial extends Coded {
   readonly calmStorm?: string;
   /** The reason in `unknown` is a violation that rests on an assumption. */
   readonly isAssumed?: true;
+  /** The reason in `unknown` is a value that crossed a cut. */
+  readonly hasCrossing?: true;
   /** The reason in `unknown` is a stall that was not waited out. */
   readonly seemsStalled?: true;
   readonly suspicion?: Suspicion;
@@ -261,7 +264,7 @@ function findingOf(outcome: RunOutcome, results: Results, simulated: Simulated):
   if (isVacuous(outcome)) return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
   if (standingOf(results) === 'abandoned') return withCoded({ unknown: reasons[0]!, isAbandoned: true });
   if (isAssumed(results)) return withCoded({ unknown: joined(reasons, '\n'), isAssumed: true });
-  return withCoded({ unknown: joined(reasons, '; ') });
+  return withCoded({ unknown: joined(reasons, '; '), ...(hasCrossing(results) && { hasCrossing: true }) });
 }
 
 /** A failure inside the cluster comes first, as in the verdict. */

@@ -35,9 +35,10 @@ export function verdictOfList(findings: readonly Finding[]): ListVerdict {
   const crashed = findings.findIndex(
     ({ trial, cutShort }) => trial.outcome === 'failed' && cutShort !== undefined,
   );
-  // A seed that may be a violation is never set aside.
+  // A seed that may be a violation, or in which a value crossed a cut, is never set aside.
   const assumed = findings.findIndex(({ trial }) => trial.isAssumed === true);
-  const share = crashed >= 0 || assumed >= 0 || isGivenUp(findings) ? 0 : setAsideShare;
+  const crossed = findings.findIndex(({ trial }) => trial.hasCrossing === true);
+  const share = Math.max(crashed, assumed, crossed) >= 0 || isGivenUp(findings) ? 0 : setAsideShare;
   const { valid, hasStoppedServing, hasTooManyUnknown, gaps } = verdictOfRuns(totalsOf(runs), share);
   if (valid === true) return { kind: 'held' };
   if (valid === false) return { kind: 'failed', at: runs.findIndex(({ outcome }) => outcome === 'failed') };
@@ -49,7 +50,7 @@ export function verdictOfList(findings: readonly Finding[]): ListVerdict {
   if (crashed >= 0) return { ...undecidedBy(findings, crashed), isSuspect: true };
   if (assumed >= 0) return { ...undecidedBy(findings, assumed), isSuspect: true };
   const unknown = runs.findIndex(({ outcome }) => isUnknown(outcome));
-  if (hasTooManyUnknown) return undecidedBy(findings, unknown);
+  if (hasTooManyUnknown) return undecidedBy(findings, crossed >= 0 ? crossed : unknown);
   const gap = gaps[0]!;
   const suspicion = gap.code === 'no-success' && { isSuspect: true as const };
   if (!runs.some(({ outcome }) => outcome === 'passed')) return { ...undecidedBy(findings, 0), ...suspicion };

@@ -2,14 +2,14 @@
  * The evidence that partitions separated the nodes. A value has *crossed* a cut if clients first gave it to one side, and a node
  * that this side could not reach returned it before the healing. It went some way that no fault touches, such as a shared file.
  *
- * Whatever a client may have carried is left out. A request takes its own values to every node that it may have tried. It may also
- * hold anything that its client's earlier responses held, since a session token or a causal context can.
+ * Whatever a client may have carried is left out. A request takes its own values to every node that it may have tried. If nodes give
+ * out session tokens or causal contexts, it may also hold anything that its client's earlier responses held.
  */
 import type { Json } from '../../base/json.ts';
 import { pauseMinMs } from '../../client/nodeChoice.ts';
 import { nsPerMs } from '../../contract/event.ts';
-import { message, withCoded } from '../../contract/messages/index.ts';
-import type { Sighting } from '../../contract/results.ts';
+import { message, messagesIn, phraseOf, withCoded } from '../../contract/messages/index.ts';
+import type { Results, Sighting } from '../../contract/results.ts';
 import { faultsOf } from '../../faults/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
@@ -52,10 +52,19 @@ const copyingSpecs: readonly SequentialSpec[] = [
 export function separationSightings(scene: RunScene): readonly Sighting[] {
   const isExplained = scene.sightingsOf('links-used').some(({ seen }) => seen === 0);
   if (isExplained || hasOtherCarriers(scene)) return [];
-  const crossing = crossingIn(scene, cutPeriods(scene.history, scene.run.description.roster.all));
+  const { description, observed } = scene.run;
+  const crossing = crossingIn(
+    scene,
+    cutPeriods(scene.history, description.roster.all, observed?.healingLagNs),
+  );
   if (crossing === undefined) return seenUnless(undefined);
   const text = message('value-crossed', { ...crossing, value: JSON.stringify(crossing.value) });
   return seenUnless(withCoded({ code: 'no-fault', text, faults: ['partition'] }));
+}
+
+/** Such a run also discredits the partitions of the runs beside it, so a pass of many cannot do without it. */
+export function hasCrossing({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
+  return gaps.some((gap) => messagesIn(phraseOf(gap, gap.text)).some(({ code }) => code === 'value-crossed'));
 }
 
 /** Whether something that the history does not show may rightly take values from one side to the other. */
@@ -75,12 +84,13 @@ function hasOtherCarriers({ run: { config, description, workload }, events }: Ru
 export function crossingIn(scene: RunScene, periods: readonly Period[]): Crossing | undefined {
   const { spec, run } = scene;
   if (spec === undefined || !copyingSpecs.includes(spec)) return undefined;
+  const hasContexts = run.observed?.lacksContexts !== true;
   let steps: readonly (Step | undefined)[] | undefined;
   for (const period of periods) {
     const { all } = run.description.roster;
     for (const origin of all.filter((node) => period.reachOf(node).length < all.length)) {
       steps ??= stepsOf(scene, periods);
-      const crossing = crossingFrom(period.reachOf(origin), period, steps);
+      const crossing = crossingFrom(period.reachOf(origin), period, steps, hasContexts);
       if (crossing !== undefined) return crossing;
     }
   }
@@ -106,6 +116,7 @@ function crossingFrom(
   side: readonly string[],
   { first, end, reachOf }: Period,
   steps: readonly (Step | undefined)[],
+  hasContexts: boolean,
 ): Crossing | undefined {
   /** By client, and by node outside: the latest event up to which it may know what the side knew. */
   const informedAt = new Map<number | string, number>();
@@ -128,7 +139,7 @@ function crossingFrom(
       continue;
     }
     const [to] = outside;
-    inform(process, to === undefined ? index : informed(to));
+    if (hasContexts) inform(process, to === undefined ? index : informed(to));
     if (to === undefined) continue;
     const item = items.find((one) => confined.has(one) && informed(to) < one.firstIndex);
     if (item !== undefined) return { key: item.key, value: item.value, from: confined.get(item)!, to };

@@ -18,13 +18,21 @@ export interface Period {
 /** A healing is recorded after the links have opened, and earlier releases do not say how long after. */
 const healingMarginNs = 50 * nsPerMs;
 
-/** A new period begins whenever a partition starts or ends. O(events + faults²). */
-export function cutPeriods(history: History, nodes: readonly string[]): readonly Period[] {
+/** A new period begins whenever a partition starts or ends. `lagNs` is the run's `healingLagNs`. O(events + faults²). */
+export function cutPeriods(
+  history: History,
+  nodes: readonly string[],
+  lagNs = healingMarginNs,
+): readonly Period[] {
   const { timeNs } = history.events;
   const intervals = faultIntervals(nemesisEventsOf(history), timeNs[history.length - 1] ?? 0);
   const cuts = intervals
     .filter(({ fault, start }) => fault === partition.name && decodeFaultEvent(start).problems.length === 0)
-    .map((cut) => ({ first: cut.start.index, end: endOf(cut, intervals, history), value: cut.start.value }));
+    .map((cut) => ({
+      first: cut.start.index,
+      end: endOf(cut, intervals, history, lagNs),
+      value: cut.start.value,
+    }));
   const edges = [...new Set(cuts.flatMap(({ first, end }) => [first, end]))].sort((a, b) => a - b);
   return edges.slice(1).flatMap((end, at) => {
     const first = edges[at]!;
@@ -38,7 +46,12 @@ export function cutPeriods(history: History, nodes: readonly string[]): readonly
 }
 
 /** The first event at which some of the cut's links may have been open. */
-function endOf(cut: FaultInterval, all: readonly FaultInterval[], { events }: History): number {
+function endOf(
+  cut: FaultInterval,
+  all: readonly FaultInterval[],
+  { events }: History,
+  lagNs: number,
+): number {
   const { start, stop, healingNs, toNs } = cut;
   const isNear = (timeNs: number | undefined): boolean =>
     timeNs !== undefined && Math.abs(timeNs - toNs) < healingMarginNs;
@@ -47,7 +60,9 @@ function endOf(cut: FaultInterval, all: readonly FaultInterval[], { events }: Hi
     (other) => other.fault !== cut.fault && (isNear(other.start.timeNs) || isNear(other.stop?.timeNs)),
   );
   if (healingNs === undefined && mayBeLate) return start.index;
-  const lastNs = (healingNs ?? toNs) - healingMarginNs;
+  // A directed test may hold its cut for less than the margin.
+  const marginNs = stop?.f === 'stop-partition' ? Math.min(lagNs + 1, healingMarginNs) : healingMarginNs;
+  const lastNs = (healingNs ?? toNs) - marginNs;
   let end = stop?.index ?? events.length;
   while (end > start.index && events.timeNs[end - 1]! > lastNs) end--;
   return end;

@@ -81,7 +81,7 @@ describe('the directed tests that open a campaign', function () {
     assert.match(caveats.join(), /^--test leader-down --seed 1 fails, but on an expectation/);
   });
 
-  it('prevent a pass only by a violation, or by what may be one', () => {
+  it('prevent a pass only by a violation, by what may be one, or by a value that crossed a cut', () => {
     const common = { seed: 1, profile: 'crash', kind: null, explanation: '', unknown: null, vacuous: false };
     const seed: Trial = { ...common, outcome: 'passed', operations: 1, hash: '', probes: {} };
     const validWith = (test: Partial<Trial>) => {
@@ -91,6 +91,7 @@ describe('the directed tests that open a campaign', function () {
     };
     assert.equal(validWith({ outcome: 'missed', unknown: 'no second election' }), true);
     assert.equal(validWith({ outcome: 'undecided', unknown: 'a guess', isAssumed: true }), 'unknown');
+    assert.equal(validWith({ outcome: 'undecided', unknown: 'a file', hasCrossing: true }), 'unknown');
     assert.equal(validWith({ outcome: 'failed', kind: 'linearizable' }), false);
   });
 });

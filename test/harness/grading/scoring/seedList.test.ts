@@ -65,6 +65,13 @@ describe('a list of graded seeds', () => {
     assert(verdict.kind === 'undecided' && verdict.isSuspect === true);
   });
 
+  it('sets no seed aside in which a value crossed a cut', () => {
+    const [first, ...others] = findingsOf(correct(10));
+    const trial = { ...first!.trial, outcome: 'undecided', hasCrossing: true } as const;
+    const verdict = verdictOfList([...others, { ...first!, outcome: 'undecided', trial }]);
+    assert(verdict.kind === 'undecided' && verdict.at === 9);
+  });
+
   it('fails by one stall, which is unavailability unless the history is wrong too', () => {
     const failure = { kind: 'stall', node: 'n1', timeNs: 9e9, explanation: 'n1 and n2 accepted no write' };
     const stalled = findingOf(seedPlan({}, 9), { ...runs.correct, failure });

@@ -1,6 +1,7 @@
 /** When a value has crossed a cut, and all that may rightly carry one across. */
 import assert from 'node:assert/strict';
 import type { JsonObject } from '../../../../harness/base/json.ts';
+import { outcomeOfRun } from '../../../../harness/campaign/trials/outcome.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import { crossingIn, separationSightings } from '../../../../harness/results/evidence/crossings.ts';
 import { cutPeriods } from '../../../../harness/results/evidence/cuts.ts';
@@ -108,6 +109,24 @@ describe('a value that a node returns during a partition', () => {
     assert.deepEqual([together(), together(1)], [0, 1]);
   });
 
+  it('has crossed a brief cut only if it is known when the healing began', () => {
+    const routeOf = (lagNs?: number): string | undefined => {
+      const scene = sceneOf([start(), ...crossing, stop()], {
+        spec: specNamed('register')!,
+        run: ordinary,
+      });
+      const { timeNs } = scene.history.events;
+      for (let index = 0; index < scene.history.length; index++) timeNs[index] = index * 2e6;
+      return crossingIn(scene, cutPeriods(scene.history, ['n1', 'n2', 'n3'], lagNs))?.to;
+    };
+    assert.deepEqual([routeOf(), routeOf(1000), routeOf(2e6)], [undefined, 'n2', undefined]);
+  });
+
+  it('is in no context if no node gave one', () => {
+    const observed = { ordered: {}, applied: {}, linkMessages: 1, lacksContexts: true } as const;
+    assert.equal(routeIn(during(write(1), read(1, atN2)), 'register', { ...ordinary, observed }), 'n1 → n2');
+  });
+
   it('may be in a retry that the history does not show', () => {
     const description = { ...ordinary.description, deduplicates: true };
     const routeAfter = (retries: number): string =>
@@ -156,6 +175,11 @@ describe('a run in which a value crossed a cut', () => {
       assert.deepEqual(others, []);
     }
     assert.equal(resultsOf(steps, run).gaps![0]!.owner, 'setup');
+  });
+
+  it('is not passed over as a run of a search that had too little to check', () => {
+    const circumstances = { hasFault: true, isGenerated: true };
+    assert.equal(outcomeOfRun(resultsOf(steps, run), { history: [] }, circumstances), 'undecided');
   });
 
   it('still shows a violation', () => assert.equal(resultsOf([...steps, read(null)], run).valid, false));
