@@ -91,6 +91,6 @@ describe('a correct store with ordinary habits', function () {
     it(`is accused if it drops updates, with the protocol ${protocol}`, async () => {
       const { verdict, account } = await trySeeds({ ...plain(protocol, [mistake]), length: 1 });
       assert.equal(verdict, 'accused', account);
-      assert.match(account, /\nnpm run sim -- test\/habits\/store .*drops-updates/);
+      assert.match(account, /\nnpm run sim -- (--submission )?test\/habits\/store .*drops-updates/);
     });
 });
