@@ -17,7 +17,6 @@ export type FirstRun = Pick<Simulated, 'storm' | 'workingRate'>;
 
 /** A program may always keep the rate at which it worked. But on a slower network, a storm has the rate of heartbeats. */
 export function afterFirstRun(limit: StormLimit, { storm, workingRate = 0 }: FirstRun): StormLimit {
-  const perLinkInOutage =
-    storm === undefined ? Math.max(limit.perLinkInOutage, retryFactor * workingRate) : 0;
-  return { ...limit, perLinkInOutage };
+  if (storm !== undefined) return { ...limit, perLinkInOutage: 0, surplus: limit.surplus / 2 };
+  return { ...limit, perLinkInOutage: Math.max(limit.perLinkInOutage, retryFactor * workingRate) };
 }
