@@ -40,10 +40,13 @@ export function openingTestsOf(
 ): Map<number, readonly string[]> {
   if (target.hasOpeningTests !== true || all.count === 1 || !isDefault(options)) return new Map();
   const names = testsFor(traitsOf(target, simRuntime)).map(({ name }) => name);
-  const each = Math.ceil(names.length / Math.min(all.count, openingSeeds));
+  const turns = Math.min(all.count, openingSeeds, names.length);
   const bySeed = new Map<number, readonly string[]>();
-  for (let turn = 0; turn * each < names.length; turn++)
-    bySeed.set(all.first + turn, names.slice(turn * each, (turn + 1) * each));
+  // Neighbours in the list catch similar mistakes, so they are dealt out like cards.
+  for (let turn = 0; turn < turns; turn++) {
+    const share = names.filter((_, at) => at % turns === turn);
+    bySeed.set(all.first + turn, share);
+  }
   return bySeed;
 }
 

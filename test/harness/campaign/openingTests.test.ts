@@ -27,7 +27,7 @@ describe('the directed tests that open a campaign', function () {
   it('are all that apply, shared among the first seeds, however few those are', async () => {
     for (const count of [2, 5, 100]) {
       const { bySeed, target } = await opening(count);
-      assert.deepEqual([...bySeed.values()].flat(), testsOf(target, simRuntime));
+      assert.deepEqual([...bySeed.values()].flat().sort(), testsOf(target, simRuntime).toSorted());
       assert.ok([...bySeed.keys()].every((seed) => seed >= 10 && seed < 10 + Math.min(count, 8)));
     }
   });
@@ -48,8 +48,8 @@ describe('the directed tests that open a campaign', function () {
     const program = editedRaft(folder(), forgetful);
     const found = await sim(`${program} --seed 1 --seeds 4 --fail-fast --jobs 1 --out ${folder()}`);
     const [failure] = found.failures;
-    assert.deepEqual([found.code, found.seeds, failure!.test], [1, 0, 'forgets-after-kill']);
-    assert.deepEqual(found.tests, { passed: ['write-and-read'], unknown: [] });
+    assert.deepEqual([found.code, found.seeds, failure!.test], [1, 0, 'followers-forget']);
+    assert.deepEqual(found.tests, { passed: ['write-and-read', 'old-leader-reads'], unknown: [] });
     const again = await sim(`${failure!.repro} --no-store`);
     assert.equal(again.failures[0]!.explanation, failure!.explanation);
     const replayed = await sim(`--replay ${failure!.folder} --no-store`);
