@@ -130,8 +130,8 @@ function keepWriting(file) {
 async function startHelpers() {
   const { spawn } = await import('node:child_process');
   const stdio = ['ignore', 1, 2];
-  spawn(process.execPath, ['helper.mjs', 'child', SHUTDOWN_MS], { stdio });
-  const daemon = `'${process.execPath}' helper.mjs daemon ${SHUTDOWN_MS} &`;
+  spawn(process.execPath, ['descendant.mjs', 'child', SHUTDOWN_MS], { stdio });
+  const daemon = `'${process.execPath}' descendant.mjs daemon ${SHUTDOWN_MS} &`;
   spawn('/bin/sh', ['-c', daemon], { stdio, detached: true, env: {} });
 }
 
