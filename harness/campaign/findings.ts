@@ -16,7 +16,7 @@ import {
   withCoded,
   type Phrase,
 } from '../contract/messages/index.ts';
-import { stallKind, type Results } from '../contract/results.ts';
+import type { Results } from '../contract/results.ts';
 import { replayLine, runPaths } from '../store/runFolder.ts';
 import { explainStored } from '../engine/explainStored.ts';
 import { writeRunFolder, type Storage } from './failureFolder.ts';
@@ -193,11 +193,8 @@ export function diagnosisOf(
   results: Results,
   language: Language = 'en',
 ): ShrunkFailure['diagnosis'] {
-  const explained =
-    results.internalFailure === undefined || results.internalFailure.kind === stallKind
-      ? explainStored(languages[language], folder, run.history, results, run)
-      : undefined;
+  const explained = explainStored(languages[language], folder, run.history, results, run);
   if (explained === undefined) return undefined;
-  const { headline, what, rows, faults } = explained;
-  return { headline, what, rows, ...(faults && { faults }) };
+  const { checkers: _, others: __, definition: ___, ...stored } = explained;
+  return stored;
 }

@@ -1,5 +1,5 @@
 /** The result of a campaign, and its verdict. */
-import type { Explanation } from '../contract/explanation.ts';
+import type { StoredExplanation } from '../contract/explanation.ts';
 import { withCoded, type Coded } from '../contract/messages/index.ts';
 import type { Results, Traffic } from '../contract/results.ts';
 import { newestRevision } from '../contract/revisions.ts';
@@ -40,8 +40,8 @@ export interface ShrunkFailure extends Coded {
   /** Those of them that Ordeal added after the scenario's own, such as final reads. */
   readonly finalOperations?: number;
   readonly explanation: string;
-  /** The explanation in its report. Absent after a crash or a broken invariant, which need not show in the history. */
-  readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows' | 'faults'>;
+  /** The account of the failure, as in its report. */
+  readonly diagnosis?: StoredExplanation;
   /** The lines of a user's program behind the main steps of its report. */
   readonly lines?: readonly KeyLine[];
   /** The command that replays it. */

@@ -2,7 +2,13 @@
 import { lostConflictsIn } from '../checkers/objects/writeConflicts.ts';
 import { styleText } from 'node:util';
 import { guarantees } from '../contract/guarantee.ts';
-import { rowsOf, type Explanation, type Row } from '../contract/explanation.ts';
+import {
+  linesOfPart,
+  partsOf,
+  type Explanation,
+  type Row,
+  type StoredExplanation,
+} from '../contract/explanation.ts';
 import type { Language } from '../contract/language.ts';
 import { localized } from '../contract/messages/index.ts';
 import type { Results } from '../contract/results.ts';
@@ -75,22 +81,13 @@ export function paragraph(valid: Validity, title: string, details: readonly stri
   return [marked(valid, legible(title)), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-/** What happened, the likely cause and the fix if they are known, and the situation and faults at that time. */
-export function explanationLines(
-  explanation: Pick<Explanation, 'what' | 'invariant' | 'rows' | 'situation' | 'faults'>,
-): string[] {
-  const { what, invariant } = explanation;
-  const sentences = invariant === undefined ? [what] : [what, invariant];
-  const lines = sentences.flatMap((text) => text.split('\n')).map((line) => `  ${line}`);
-  return [...lines, ...rowsOf(explanation).flatMap(rowLines)];
+/** The account of a failure, below its headline. */
+export function explanationLines(explanation: Omit<StoredExplanation, 'headline'>): string[] {
+  return partsOf(explanation).flatMap(rowLines);
 }
 
-/** A row with several lines is a list. */
-function rowLines({ label, text }: Row): readonly string[] {
-  const [first, ...items] = text.split('\n');
-  return items.length === 0
-    ? [`  ${label}: ${first}.`]
-    : [`  ${label}: ${first}`, ...items.map((item) => `    ${item}`)];
+function rowLines(row: Row): readonly string[] {
+  return linesOfPart(row).map((line) => `  ${line}`);
 }
 
 function violationLines(

@@ -1,5 +1,5 @@
 /** The options and the result of the library's `simulate`. */
-import type { Explanation } from './explanation.ts';
+import type { StoredExplanation } from './explanation.ts';
 import type { RunSettings, RunTestOptions } from './runOptions.ts';
 import type { Validity } from './verdict.ts';
 
@@ -57,7 +57,7 @@ export interface StoredSimulation {
   /** The other operations and the faults, if they are few. */
   readonly steps?: readonly string[];
   readonly explanation: string;
-  readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows' | 'faults'>;
+  readonly diagnosis?: StoredExplanation;
   /** The command that replays it. */
   readonly repro: string;
 }

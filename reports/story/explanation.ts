@@ -3,29 +3,31 @@ import { brokenPromiseKind } from '../../harness/checkers/promises/record.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
-import type { RunConfig } from '../../harness/contract/config.ts';
-import type { Op, OpList } from '../../harness/contract/event.ts';
+import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
-import { listOf, localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
+import { listOf, localized, message, phraseIn } from '../../harness/contract/messages/index.ts';
 import { decodeError } from '../../harness/contract/operationError.ts';
 import { stallKind, type InternalFailure, type Results } from '../../harness/contract/results.ts';
 import { implies } from '../../harness/verdict/levels.ts';
-import { anomaliesOf, type CheckedHistory, type FoundAnomaly } from '../data/anomalies.ts';
+import { anomaliesOf } from '../data/anomalies.ts';
 import type { Band } from '../data/bands.ts';
 import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { historyDataOf, nemesisEventsOf } from '../data/view.ts';
+import { decidingMessages } from '../messages/deciding.ts';
 import { finderOf } from '../messages/transit.ts';
+import { linesBehind } from '../source/behind.ts';
 import { absentNodes } from './absentNodes.ts';
 import { printedRows, stepRows } from './assertion.ts';
 import type { Cause } from './causeNames.ts';
 import { checkName } from './checkNames.ts';
-import { brokenInvariantOf, describeInvariant, situationOfWitness } from './circumstances.ts';
+import { brokenInvariantOf, describeInvariant, situationAt, situationOfWitness } from './circumstances.ts';
 import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { exchangeRows } from './exchanges.ts';
+import type { FailedRun, Recorded, Violation } from './failedRun.ts';
 import { failureHeadline } from './failure.ts';
 import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
@@ -35,23 +37,16 @@ import type { ByArchitecture, Described, DescribedFault, Sentences, WitnessName 
 import { stepsTo } from './steps.ts';
 import { observationsOf } from './witness.ts';
 
-/** How the run was set up, if that is known. */
-export interface Setting {
-  readonly config?: RunConfig | undefined;
-  /** The mistake that the run's directed test looks for. */
-  readonly mistake?: Phrase | undefined;
-}
-
-/** Explains the most informative violation of a run; undefined if the run has none. */
+/** Explains the failure of a run, or its most informative violation; undefined if the run has neither. */
 export function explainRun(
   sentences: Sentences,
   history: readonly Op[],
   results: Checked & Pick<Results, 'valid' | 'internalFailure' | 'invariants'>,
-  recorded: Setting & Pick<CheckedHistory, 'messages' | 'trace' | 'states' | 'outputOf'> = {},
+  recorded: Recorded = {},
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
   const run = {
-    ...historyDataOf(history),
+    ...historyDataOf(history, undefined, results.internalFailure?.timeNs, sentences.language),
     ...recorded,
     results,
     history,
@@ -60,31 +55,40 @@ export function explainRun(
   return explainFirst(sentences, results, anomaliesOf(run), run);
 }
 
-/** What the run recorded besides its operations, if that is known. */
-interface Surroundings
-  extends Setting, Pick<CheckedHistory, 'operations' | 'bands' | 'messages' | 'trace' | 'outputOf'> {
-  readonly history?: OpList;
-  readonly brokenInvariant?: InternalFailure | undefined;
-}
+type Surroundings = Omit<FailedRun, 'results' | 'history'> & Partial<Pick<FailedRun, 'history'>>;
 
-type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis' | 'lostWrite'>;
-
-/** Like `explainRun`, for violations that are already diagnosed and ranked. A stall is explained only if the cluster never formed. */
+/** Like `explainRun`, for violations that are already diagnosed and ranked. */
 export function explainFirst(
   sentences: Sentences,
-  results: Pick<Checked, 'guarantee' | 'system'> & Pick<Results, 'internalFailure'>,
+  results: FailedRun['results'],
   violations: readonly Violation[],
-  run: Surroundings = { operations: [], bands: [] },
+  surroundings: Surroundings = { operations: [], bands: [] },
 ): Explanation | undefined {
   const { language } = sentences;
-  const explanation = explainViolation(sentences, results, violations, run);
-  const stall = results.internalFailure?.kind === stallKind ? results.internalFailure : undefined;
-  const failure = explanation ?? (stall && explainStall(stall, language));
-  const cause = violations[0]?.diagnosis.cause;
-  if (failure === undefined || (cause !== undefined && causesBeforeJoining.includes(cause)))
-    return explanation;
-  const absent = absentNodes(run, stall?.timeNs ?? run.operations.at(-1)?.endNs ?? 0);
-  return absent.length === 0 ? explanation : withAbsentNodes(sentences, failure, absent);
+  const run: FailedRun = { history: [], ...surroundings, results };
+  const { internalFailure } = results;
+  // A simulated run ends at a crash or a broken invariant, so that is its failure, whatever clients had seen by then.
+  const isEnded =
+    run.trace !== undefined && internalFailure !== undefined && internalFailure.kind !== stallKind;
+  const violation = isEnded ? undefined : violations[0];
+  const seen = violation
+    ? explainViolation(sentences, results, violations, run)
+    : internalFailure && explainFailure(internalFailure, run, language);
+  if (seen === undefined) return undefined;
+  const messages = decidingMessages(run, violation, language);
+  const source = linesBehind(run, violation, language);
+  const account = { ...seen, ...(messages && { messages }), ...(source && { source }) };
+  const absent = absentNodesOf(run, violation);
+  return absent.length === 0 ? account : withAbsentNodes(sentences, account, absent);
+}
+
+/** The nodes that never took part, if that explains the failure. */
+function absentNodesOf(run: FailedRun, violation: Violation | undefined): readonly string[] {
+  const { internalFailure } = run.results;
+  const stall = internalFailure?.kind === stallKind ? internalFailure : undefined;
+  if (violation === undefined && stall === undefined) return [];
+  if (causesBeforeJoining.some((cause) => cause === violation?.diagnosis.cause)) return [];
+  return absentNodes(run, stall?.timeNs ?? run.operations.at(-1)?.endNs ?? 0);
 }
 
 /** These causes hold whether or not a cluster has formed, and say more about why a node seems to take no part. */
@@ -95,14 +99,17 @@ const causesBeforeJoining: readonly Cause[] = [
   'no-messages',
 ];
 
-function explainStall(stall: InternalFailure, language: Language): Explanation {
-  const [what = ''] = localized(stall, language).explanation.split('\n', 1);
+/** A crash, a stall or a broken invariant, which the history need not show. */
+function explainFailure(failure: InternalFailure, { history }: FailedRun, language: Language): Explanation {
+  const { explanation, timeNs } = localized(failure, language);
+  const situation = situationAt(nemesisEventsOf(history), timeNs, language);
   return {
-    headline: failureHeadline(stall, language),
+    headline: failureHeadline(failure, language),
     checkers: [],
     others: 0,
-    what: `${capitalised(what)}.`,
+    what: explanation.replace(/[.:]?$/mu, (end) => end || '.').replace(/^(?!n\d)\p{L}+ /u, capitalised),
     rows: [],
+    ...(situation && { situation }),
   };
 }
 

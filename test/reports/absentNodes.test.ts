@@ -111,6 +111,6 @@ describe('a node that took no part', () => {
       explainWith(refusedJoin)!.what,
       /n2 took no part.* The system stalled\. No write succeeded at n2\.$/,
     );
-    assert.equal(explainWith([sent('n1', 'n2', 1, {})]), undefined);
+    assert.equal(explainWith([sent('n1', 'n2', 1, {})])?.headline, 'The system stalled');
   });
 });

@@ -6,6 +6,7 @@ import { textIn, type GradedTrial } from '../../contract/grading.ts';
 import type { Results } from '../../contract/results.ts';
 import type { SimTrace } from '../../contract/trace.ts';
 import { explainStored } from '../../engine/explainStored.ts';
+import { withoutFailure } from '../../results/internalFailure.ts';
 
 /** Empty if the run has no violation. */
 export function explanations(
@@ -15,7 +16,7 @@ export function explanations(
   trace?: SimTrace,
 ): Partial<Pick<GradedTrial, 'why' | 'advice'>> {
   const translations = Object.entries(languages).flatMap(([language, sentences]) => {
-    const explanation = explainStored(sentences, folder, history, results, trace);
+    const explanation = explainStored(sentences, folder, history, withoutFailure(results), trace);
     return explanation === undefined ? [] : [[language, explanation] as const];
   });
   const { why, advice = {} } = invariantAdvice(results.internalFailure);
