@@ -1,13 +1,103 @@
-/** Chooses the few messages between nodes that decided a failure. */
+/** Quotes the few messages that decided a failure, each with its reply and what became of it. */
+import { withShortBase64 } from '../../harness/base/base64.ts';
+import { fieldsOf, isObject, type Json } from '../../harness/base/json.ts';
 import type { Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
+import { message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
+import { shortened, truncated } from '../data/text.ts';
 import type { FailedRun, Violation } from '../story/failedRun.ts';
+import { ownNamesOf, withOwnNames } from '../story/names.ts';
+import { observationsOf } from '../story/witness.ts';
+import { isLost, type Call } from './calls.ts';
+import { exchangeLines } from './clientExchanges.ts';
+import { partAbout } from './contents.ts';
+import { decidingCalls } from './decidingCalls.ts';
+import { oddResponses } from './oddResponses.ts';
+import { contentOf, finderOf, isMaelstrom, type Transit } from './transit.ts';
+
+const bodyLengthMax = 150;
+/** A shorter delay is not worth stating. */
+const lateNsMin = 100e6;
 
 /** Without a violation, the failure is `run.results.internalFailure`: a broken invariant, a stall or a crash. */
 export function decidingMessages(
-  _run: FailedRun,
-  _violation: Violation | undefined,
-  _language: Language,
+  run: FailedRun,
+  violation: Violation | undefined,
+  language: Language,
 ): Row | undefined {
-  return undefined;
+  const operations = violation
+    ? observationsOf(violation.diagnosis.witness).map(({ operation }) => operation)
+    : [];
+  const key = operations[0]?.operation.invocation.key;
+  const exchanges =
+    run.config?.maelstrom === undefined ? [] : exchangeLines(operations, finderOf(run), language);
+  const responses = violation === undefined ? [] : oddResponses(violation, run, language);
+  const calls = decidingCalls(run, violation).map((call) => lineOf(call, key, run, language));
+  const lines = [...exchanges, ...responses, ...calls];
+  if (lines.length === 0) return undefined;
+  return {
+    label: phraseIn(message('call.label'), language),
+    text: lines.map((line) => `\n${line}`).join(''),
+  };
+}
+
+function lineOf(
+  { sent, reply, isUnanswered, count, lastNs }: Call,
+  key: string | undefined,
+  run: FailedRun,
+  language: Language,
+): string {
+  const format = new Intl.NumberFormat(language, { minimumFractionDigits: 3, useGrouping: false });
+  const seconds = (timeNs: number): string => format.format(timeNs / 1e9);
+  const describe = (transit: Transit, sinceNs: number): Phrase => {
+    const content = quoted(transit, key);
+    const arrivedNs = transit.arrivalsNs[0] ?? 0;
+    if (isLost(transit)) return message('call.lost', { content });
+    return arrivedNs - sinceNs < lateNsMin
+      ? content
+      : message('call.late', { content, seconds: seconds(arrivedNs) });
+  };
+  const [from, to] = [sent.from, sent.to].map((node) =>
+    withOwnNames(truncated(node, 30), ownNamesOf(run.config ?? {})),
+  );
+  const parts = [`${seconds(sent.sentNs)} s  ${from} → ${to}: `, describe(sent, sent.sentNs)];
+  if (reply !== undefined) parts.push(message('call.reply', { reply: describe(reply, sent.arrivalsNs[0]!) }));
+  if (isUnanswered && finderOf(run)?.isComplete?.(sent.sentNs, sent.arrivalsNs[0]! + 1e9) === true)
+    parts.push(message('call.unanswered'));
+  if (count > 1) parts.push(message('call.repeated', { count, seconds: seconds(lastNs) }));
+  return parts.map((part) => phraseIn(part, language)).join('');
+}
+
+/** As in `POST /sync {"n":1}`. The name of a reply leaves out that of its request. */
+function quoted(transit: Transit, key: string | undefined): string {
+  const whole = isMaelstrom(transit) ? contentOf(transit) : transit.message;
+  const { type, request, status: _status, headers: _headers, body, ...own } = fieldsOf(whole);
+  if (typeof type !== 'string') return shortened(abridged(whole, key), bodyLengthMax);
+  const name =
+    typeof request === 'string' && type.startsWith(`${request} `) ? type.slice(request.length + 1) : type;
+  const { type: _type, ...fields } = fieldsOf(whole);
+  const rest = body === undefined ? (request === undefined ? fields : own) : body;
+  const text = abridged(rest, key);
+  return text === '{}' ? truncated(name, 60) : `${truncated(name, 60)} ${shortened(text, bodyLengthMax)}`;
+}
+
+/** As JSON. Of a long list or store, only what is about the key, or else its last item. */
+function abridged(json: Json, key: string | undefined, depth: number = 0): string {
+  const text = JSON.stringify(withShortBase64(json));
+  if (
+    text.length <= bodyLengthMax / (depth === 0 ? 1 : 2) ||
+    typeof json !== 'object' ||
+    json === null ||
+    depth > 3
+  )
+    return text;
+  const inner = (child: Json): string => abridged(child, key, depth + 1);
+  if (isObject(json)) {
+    const names = key !== undefined && Object.hasOwn(json, key) ? [key] : Object.keys(json);
+    const fields = names.map((name) => `${JSON.stringify(name)}:${inner(json[name]!)}`);
+    return `{${fields.join(',')}${names.length < Object.keys(json).length ? ',…' : ''}}`;
+  }
+  const onKey = json.findLastIndex((item) => key !== undefined && partAbout(item, key) !== undefined);
+  const at = onKey < 0 ? json.length - 1 : onKey;
+  return `[${at > 0 ? '…,' : ''}${inner(json[at]!)}${at < json.length - 1 ? ',…' : ''}]`;
 }

@@ -16,6 +16,11 @@ export function isKey(json: Json | undefined, key: string, isNumbered: boolean):
   return json === key || (isNumbered && /\d$/.test(key) && String(json) === key.replace(/^\D+/, ''));
 }
 
+/** A history has numbers, which a manifest with `"values": "string"` sends as text. */
+export function isSameValue(sent: Json, written: Json): boolean {
+  return sent === written || (typeof written === 'number' && sent === String(written));
+}
+
 function childrenOf(json: Json): readonly (readonly [string, Json])[] {
   return Array.isArray(json) || isObject(json) ? (Object.entries(json) as [string, Json][]) : [];
 }

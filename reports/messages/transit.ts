@@ -2,7 +2,7 @@
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import { traceEntriesMax, type SimTrace } from '../../harness/contract/trace.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../harness/base/json.ts';
-import { isKey, keyFieldOf, partsOfRequest, valuesIn, valuesOfKey } from './payload.ts';
+import { isKey, isSameValue, keyFieldOf, partsOfRequest, valuesIn, valuesOfKey } from './payload.ts';
 
 export interface Transit extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 'message'> {
   /**
@@ -111,7 +111,7 @@ export function contentOf(transit: Transit): JsonObject {
   ) as JsonObject;
 }
 
-function isMaelstrom({ message }: Transit): boolean {
+export function isMaelstrom({ message }: Transit): boolean {
   return fieldsOf(message)['dest'] !== undefined;
 }
 
@@ -130,7 +130,7 @@ function valuesOf(transit: Transit, { key, isElement = false }: Omit<TracedValue
 
 /** Whether the value is in a position that shows it to be the traced one. */
 export function carries(transit: Transit, subject: TracedValue): boolean {
-  return valuesOf(transit, subject).includes(subject.value);
+  return valuesOf(transit, subject).some((each) => isSameValue(each, subject.value));
 }
 
 /** A cheap filter on raw lines for `isUndecoded`. */
@@ -156,9 +156,7 @@ export function mayCarryUndetected(transit: Transit, subject: TracedValue): bool
   const text = JSON.stringify(isMaelstrom(transit) ? contentOf(transit) : transit.message);
   if (!tokenOf(value).test(text) || carries(transit, subject)) return false;
   if (key === undefined) return true;
-  const known = valuesOf(transit, subject);
-  if (known.length > 0 && subject.isElement !== true)
-    return known.some((each) => each === JSON.stringify(value));
+  if (valuesOf(transit, subject).length > 0 && subject.isElement !== true) return false;
   // A response need not repeat the key of its request.
   return mentions(transit, key) || (isResponse(transit) && keyFieldOf(contentOf(transit)) === undefined);
 }

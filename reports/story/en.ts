@@ -90,9 +90,10 @@ function notRepaired(outcome: WrongOutcome): string {
   const { request, update, failsWhenRepeated, isErased, peer = 'A node' } = outcome;
   const awaited = awaitedBy(request);
   const instead = awaited === undefined ? '' : ` instead of ${valueInWords(awaited)}`;
-  const result = `${returned(request)}${instead}${reasonOf(request, ', although', 'en')}`;
+  const reason = reasonOf(request, ', although', 'en');
   if (isErased)
-    return `${peer} missed the write, and still lacked it. To show this, the test erased the data of ${nodeOf(request)} and left it only that peer, and ${result}`;
+    return `${peer} still did not have ${update ? requestOf(update) : 'the write'}${reason}. With no other copy left to read, ${returned(request)}`;
+  const result = `${returned(request)}${instead}${reason}`;
   if (update === undefined) return result;
   const delay = duration((request.operation.startNs - update.operation.endNs) / 1e6);
   const repeated = failsWhenRepeated ? ', and failed when it was repeated' : '';
@@ -172,7 +173,7 @@ function lostUpdate({ key, lost, by }: LostUpdate): string {
 }
 
 function step(each: TestStep): string {
-  if (each.kind === 'message') return `${each.from} → ${each.to}: ${each.content}`;
+  if (each.kind === 'other-keys') return `${each.count} updates of other keys`;
   if (each.kind === 'omitted') return plural(each.count, 'more step');
   if (each.kind === 'wait') return `wait ${duration(each.ms)}`;
   if (each.kind === 'operation') {
@@ -232,7 +233,7 @@ export const en: Sentences = {
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
-    `${name}${mistake === undefined ? '' : ` looks for a program that ${mistake}`}${steps.length === 0 ? '' : `. ${en.labels.steps}:${stepList(steps, step, ['sent', 'got'])}`}`,
+    `${name}${mistake === undefined ? '' : ` looks for a program that ${mistake}`}${steps.length === 0 ? '' : `. ${en.labels.steps}:${stepList(steps, step, ['sent', 'got', 'times'])}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `The test counts the messages that ${node} ${direction === 'sent' ? 'sends to' : 'receives from'} other nodes during the ${f}, and starts the fault after one of them. The ${f} was interrupted after ${node} had ${direction} message number ${count} (${isResponse ? 'the response to ' : ''}${name}, ${direction === 'sent' ? 'to' : 'from'} ${peer})`,
   faults: {

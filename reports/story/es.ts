@@ -115,9 +115,10 @@ function notRepaired(outcome: WrongOutcome): string {
   const { request, update, failsWhenRepeated, isErased, peer = 'Un nodo' } = outcome;
   const awaited = awaitedBy(request);
   const instead = awaited === undefined ? '' : ` en vez de ${valueInWords(awaited)}`;
-  const result = `${returned(request)}${instead}${reasonOf(request, ', aunque', 'es')}`;
+  const reason = reasonOf(request, ', aunque', 'es');
   if (isErased)
-    return `${peer} no recibió la escritura, y seguía sin ella. Para mostrarlo, la prueba borró los datos de ${nodeOf(request)} y lo dejó conectado solo a ese nodo, y ${result}`;
+    return `${peer} seguía sin tener ${update ? requestOf(update) : 'la escritura'}${reason}. Sin otra copia que leer, ${returned(request)}`;
+  const result = `${returned(request)}${instead}${reason}`;
   if (update === undefined) return result;
   const delay = duration((request.operation.startNs - update.operation.endNs) / 1e6);
   const repeated = failsWhenRepeated ? ', y falló al repetirse' : '';
@@ -214,7 +215,7 @@ function lostUpdate({ key, lost, by }: LostUpdate): string {
 }
 
 function step(each: TestStep): string {
-  if (each.kind === 'message') return `${each.from} → ${each.to}: ${each.content}`;
+  if (each.kind === 'other-keys') return `${each.count} actualizaciones de otras claves`;
   if (each.kind === 'omitted') return `${each.count} pasos más`;
   if (each.kind === 'wait') return `esperar ${duration(each.ms)}`;
   if (each.kind === 'operation') {
@@ -274,7 +275,7 @@ export const es: Sentences = {
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
-    `${name}${mistake === undefined ? '' : ` busca un programa que ${mistake}`}${steps.length === 0 ? '' : `. ${es.labels.steps}:${stepList(steps, step, ['envió', 'recibió'])}`}`,
+    `${name}${mistake === undefined ? '' : ` busca un programa que ${mistake}`}${steps.length === 0 ? '' : `. ${es.labels.steps}:${stepList(steps, step, ['envió', 'recibió', 'veces'])}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `La prueba cuenta los mensajes que ${node} ${direction === 'sent' ? 'envía a' : 'recibe de'} otros nodos durante la operación, y provoca el fallo tras uno de ellos. La ${f === 'read' ? 'lectura' : 'escritura'} se interrumpió después de que ${node} ${direction === 'sent' ? 'enviara' : 'recibiera'} su mensaje ${count} (${isResponse ? 'la respuesta a ' : ''}${name}, ${direction === 'sent' ? 'a' : 'de'} ${peer})`,
   faults: {

@@ -16,7 +16,6 @@ import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { historyDataOf, nemesisEventsOf } from '../data/view.ts';
 import { decidingMessages } from '../messages/deciding.ts';
-import { finderOf } from '../messages/transit.ts';
 import { linesBehind } from '../source/behind.ts';
 import { absentNodes } from './absentNodes.ts';
 import { printedRows, stepRows } from './assertion.ts';
@@ -26,7 +25,6 @@ import { brokenInvariantOf, describeInvariant, situationAt, situationOfWitness }
 import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { exchangeRows } from './exchanges.ts';
 import type { FailedRun, Recorded, Violation } from './failedRun.ts';
 import { failureHeadline } from './failure.ts';
 import { languages } from './languages.ts';
@@ -155,13 +153,13 @@ function explainViolation(
     };
   if (run.config !== undefined && anomaly.kind === brokenPromiseKind)
     return {
-      ...explainSearch(anomaly, [...(run.history ?? [])], run.config, language, finderOf(run)),
+      ...explainSearch(anomaly, [...(run.history ?? [])], run.config, language),
       checkers,
       others: 0,
     };
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = adviceOf(sentences, diagnosis);
-  const rows = [...quotedMessages(diagnosis, run, language)];
+  const rows: Row[] = [];
   if (test !== undefined)
     rows.push({
       label: labels.test,
@@ -202,12 +200,6 @@ function explainViolation(
       definition: { label: labels.guarantee, text: `${level}: ${sentences.guarantees[level]}` },
     }),
   };
-}
-
-function quotedMessages({ witness }: Diagnosis, run: Surroundings, language: Language): readonly Row[] {
-  if (run.config?.maelstrom === undefined) return [];
-  const operations = observationsOf(witness).map(({ operation }) => operation);
-  return exchangeRows(operations, finderOf(run), language);
 }
 
 /** What was observed and what to check, in the terms of the system's architecture. */

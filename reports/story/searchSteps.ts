@@ -1,5 +1,4 @@
 /** The steps of a run that broke a promise, with their times. The run has been shrunk, so only long series of updates are summarized. */
-import { fieldsOf } from '../../harness/base/json.ts';
 import { describeEnd } from '../../harness/checkers/expectations.ts';
 import { recordedFaults, type RecordedFault } from '../../harness/checkers/promises/faultTimeline.ts';
 import { requestPhrase, shownValue } from '../../harness/checkers/promises/phrases.ts';
@@ -7,27 +6,23 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
-import { localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
+import { joined, localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
 import { brokenPromiseIn, requestsIn, type Request } from '../../harness/checkers/promises/record.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import { capitalised } from '../data/format.ts';
-import { visible, visibleJson } from '../data/text.ts';
-import type { FindMessages, Transit } from '../messages/transit.ts';
-import { callsDuring, type Call } from './calls.ts';
+import { visible } from '../data/text.ts';
 import { ownNamesOf, withOwnNames } from './names.ts';
 import { requestGroups } from './requestGroups.ts';
 
 interface TimedStep {
   readonly atMs: number;
-  /** Of its event in the history. A call between nodes has none. */
-  readonly index?: number;
+  /** Of its event in the history. */
+  readonly index: number;
   readonly text: Phrase;
 }
 
-/** Shrinking may run out of its budget. The run's own report then has the earlier requests. Faults are always listed. */
-const requestsMax = 60;
-const callsMax = 8;
-const bodyLengthMax = 80;
+/** Shrinking may run out of its budget. The run's own report then has the other steps. */
+const stepsMax = 12;
 const lengthMax = 400;
 
 export function explainSearch(
@@ -35,58 +30,29 @@ export function explainSearch(
   history: readonly Op[],
   config: RunConfig,
   language: Language,
-  find?: FindMessages,
 ): Pick<Explanation, 'headline' | 'what' | 'rows'> {
   const what = capitalised(visible(localized(anomaly, language).explanation, 1000));
-  const proof = requestsIn(history).filter(({ operation }) =>
-    anomaly.ops.includes(operation.invocation.index),
-  );
-  const calls = find === undefined ? [] : callsDuring(proof, find);
   return {
     headline: phraseIn(message('promise.headline'), language),
     what: withOwnNames(`${what}.`, ownNamesOf(config)),
-    rows: searchRows(history, anomaly, calls, config, language),
+    rows: searchRows(history, anomaly, config, language),
   };
 }
 
 function searchRows(
   history: readonly Op[],
   anomaly: Anomaly,
-  calls: readonly Call[],
   config: RunConfig,
   language: Language,
 ): readonly Row[] {
-  const faults = recordedFaults(history).flatMap(faultSteps);
-  const groups = requestGroups(
-    requestsIn(history),
-    faults.map(({ index }) => index),
-    anomaly.ops,
-  );
-  const endIndex = history.findLast(({ process }) => process !== 'nemesis')?.index ?? 0;
-  const events = [
-    ...groups
-      .slice(-requestsMax)
-      .map((group) => (group.length === 1 ? requestStep(group[0]!) : seriesStep(group))),
-    ...faults,
-  ]
-    .filter(({ index }) => index <= endIndex)
-    .sort((one, other) => one.index - other.index);
-  const steps = [...events, ...calls.slice(0, callsMax).map(callStep)].sort(
-    (one, other) => one.atMs - other.atMs,
-  );
+  const { steps, omitted } = stepsBehind(history, anomaly);
   const culprit = brokenPromiseIn(history)?.op;
   const seconds = new Intl.NumberFormat(language, { minimumFractionDigits: 3, useGrouping: false });
   const rows = steps.map(({ atMs, index, text }): [Phrase, Phrase] => [
-    `${seconds.format(atMs / 1000)} s${index !== undefined && index === culprit ? ' ✗' : ''}`,
+    `${seconds.format(atMs / 1000)} s${index === culprit ? ' ✗' : ''}`,
     text,
   ]);
-  if (groups.length > requestsMax)
-    rows.unshift([
-      '…',
-      message('function.more-steps', { count: groups.slice(0, -requestsMax).flat().length }),
-    ]);
-  if (calls.length > callsMax)
-    rows.unshift(['…', message('promise.more-calls', { count: calls.length - callsMax })]);
+  if (omitted > 0) rows.unshift(['…', message('function.more-steps', { count: omitted })]);
   const drawn = new Set(config.submission?.manifest.statement?.options?.flatMap((each) => Object.keys(each)));
   const options = [...drawn].map((name) => `${name}=${config.options[name]}`);
   if (options.length > 0) rows.unshift([message('promise.options'), options.join(', ')]);
@@ -96,7 +62,64 @@ function searchRows(
   }));
 }
 
-function requestStep(request: Request): Required<TimedStep> {
+/**
+ * The steps up to the last request of the proof. Of too many, it keeps the proof, then the faults since its first request, then
+ * the other requests of its key, and then the rest, always the latest.
+ */
+function stepsBehind(
+  history: readonly Op[],
+  { ops }: Anomaly,
+): { steps: readonly TimedStep[]; omitted: number } {
+  const faults = recordedFaults(history).flatMap(faultSteps);
+  const requests = requestsIn(history);
+  const proves = ({ operation }: Request): boolean => ops.includes(operation.invocation.index);
+  const keys = new Set(requests.filter(proves).map(({ key }) => key));
+  const [firstIndex, lastIndex] = [
+    ops.reduce((a, b) => Math.min(a, b), Infinity),
+    ops.reduce((a, b) => Math.max(a, b), 0),
+  ];
+  const ranked = [
+    ...requestGroups(
+      requests,
+      faults.map(({ index }) => index),
+      ops,
+    ).map((group) => ({
+      ...(group.length === 1 ? requestStep(group[0]!) : seriesStep(group)),
+      rank: group.some(proves) ? 3 : Number(group.some(({ key }) => keys.has(key))),
+    })),
+    ...withSimultaneousJoined(faults, requests).map((step) => ({
+      ...step,
+      rank: step.index > firstIndex ? 2 : 1,
+    })),
+  ].filter(({ index }) => index <= lastIndex);
+  const kept = ranked.sort((one, other) => one.rank - other.rank || one.index - other.index).slice(-stepsMax);
+  return { steps: kept.sort((one, other) => one.index - other.index), omitted: ranked.length - kept.length };
+}
+
+/** Faults that change within a few milliseconds, with no request between them, are one step. */
+function withSimultaneousJoined(
+  faults: readonly TimedStep[],
+  requests: readonly Request[],
+): readonly TimedStep[] {
+  const groups: TimedStep[][] = [];
+  for (const step of faults.toSorted((one, other) => one.index - other.index)) {
+    const first = groups.at(-1)?.[0];
+    const isBetween = ({ operation: { invocation } }: Request): boolean =>
+      invocation.index > first!.index && invocation.index < step.index;
+    if (first !== undefined && step.atMs - first.atMs < 10 && !requests.some(isBetween))
+      groups.at(-1)!.push(step);
+    else groups.push([step]);
+  }
+  return groups.map((group) => ({
+    ...group[0]!,
+    text: joined(
+      group.map(({ text }) => text),
+      '; ',
+    ),
+  }));
+}
+
+function requestStep(request: Request): TimedStep {
   const { operation, kind, isOk, start, end } = request;
   const success =
     kind === 'read' ? message('returned', { value: shownValue(request) }) : message('was-acknowledged');
@@ -109,7 +132,7 @@ function requestStep(request: Request): Required<TimedStep> {
   return { atMs: start, index: operation.invocation.index, text };
 }
 
-function seriesStep(updates: readonly Request[]): Required<TimedStep> {
+function seriesStep(updates: readonly Request[]): TimedStep {
   const text = message('promise.more-updates', {
     count: updates.length,
     keys: new Set(updates.map(({ key }) => key)).size,
@@ -119,26 +142,7 @@ function seriesStep(updates: readonly Request[]): Required<TimedStep> {
   return { ...requestStep(updates[0]!), text };
 }
 
-function callStep({ sent, response, start, end }: Call): TimedStep {
-  const text = message('promise.call', {
-    from: sent.from,
-    to: sent.to,
-    sent: contentOf(sent),
-    response: response === undefined ? null : contentOf(response),
-    ms: (response ?? sent).arrivalsNs.length > 0 ? Math.round(end - start) : null,
-  });
-  return { atMs: start, text };
-}
-
-/** As in `POST /sync {"n":1}`. */
-function contentOf(transit: Transit): string {
-  const { type, body } = fieldsOf(transit.message);
-  if (typeof type !== 'string') return visibleJson(transit.message, bodyLengthMax);
-  const name = visible(type, bodyLengthMax);
-  return body === undefined ? name : `${name} ${visibleJson(body, bodyLengthMax)}`;
-}
-
-function faultSteps(fault: RecordedFault): readonly Required<TimedStep>[] {
+function faultSteps(fault: RecordedFault): readonly TimedStep[] {
   return [
     { atMs: fault.start, index: fault.startIndex, text: faultText(fault, false) },
     { atMs: fault.end, index: fault.endIndex, text: faultText(fault, true) },

@@ -1,17 +1,24 @@
 /** The steps of a directed test as the text of one row, which is all that a gradebook stores. */
 import type { TestStep } from './steps.ts';
 
-/** One sentence, or a line for each step if some have bodies, which may contain any punctuation. */
+/**
+ * One sentence, unless some steps have bodies, which may contain any punctuation. Each of those then gets a line, and the
+ * steps between two of them share one.
+ */
 export function stepList(
   steps: readonly TestStep[],
   describe: (step: TestStep) => string,
-  [sentWord, receivedWord]: readonly [string, string],
+  [sentWord, receivedWord, timesWord]: readonly [string, string, string],
 ): string {
-  const texts = steps.map((step) => {
-    const { sent, received } = step.kind === 'operation' ? step : {};
-    const bodies = [sent && `${sentWord} ${sent}`, received && `${receivedWord} ${received}`];
-    return [describe(step), ...bodies.filter((body) => body !== undefined)].join(', ');
-  });
-  const hasBodies = steps.some((step, at) => step.kind === 'message' || texts[at] !== describe(step));
-  return hasBodies ? texts.map((text) => `\n${text}`).join('') : ` ${texts.join('; ')}`;
+  let text = '';
+  let hadBodies = false;
+  for (const step of steps) {
+    const { sent, received, times } = step.kind === 'operation' ? step : {};
+    const bodies = [sent && `, ${sentWord} ${sent}`, received && `, ${receivedWord} ${received}`].join('');
+    const count = times === undefined ? '' : ` (${times} ${timesWord})`;
+    if (text !== '') text += hadBodies || bodies !== '' ? '\n' : '; ';
+    text += describe(step) + count + bodies;
+    hadBodies = bodies !== '';
+  }
+  return hadBodies || text.includes('\n') ? `\n${text}` : ` ${text}`;
 }

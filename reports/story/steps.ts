@@ -1,30 +1,39 @@
 /** What a directed test did on the way to a violation, taken from the history, so that it names the actual nodes. */
+import { groupedBy } from '../../harness/base/groups.ts';
 import { visible, visibleJson } from '../data/text.ts';
-import type { Band } from '../data/bands.ts';
+import { activeIn, type Band } from '../data/bands.ts';
 import type { HistoryData, TimedOperation } from '../data/view.ts';
 import { isRead, observationOf } from './observations.ts';
-import { bodiesOf, messageSteps, type Bodies, type MessageStep, type Traffic } from './stepBodies.ts';
+import { bodiesOf, type Bodies, type Traffic } from './stepBodies.ts';
 import { observationsOf, type Observation, type Witness } from './witness.ts';
 
+interface OperationStep extends Bodies {
+  readonly kind: 'operation';
+  readonly observation: Observation;
+  readonly otherKey?: string;
+  /** Set if it stands for so many equal steps. */
+  readonly times?: number;
+}
+
 export type TestStep =
-  | ({ readonly kind: 'operation'; readonly observation: Observation; readonly otherKey?: string } & Bodies)
-  | MessageStep
+  | OperationStep
   | { readonly kind: 'start' | 'stop'; readonly band: Band }
   | { readonly kind: 'wait'; readonly ms: number }
-  | { readonly kind: 'omitted'; readonly count: number };
+  | { readonly kind: 'omitted'; readonly count: number }
+  | { readonly kind: 'other-keys'; readonly count: number };
 
 type TimedStep = readonly [timeNs: number, step: TestStep];
 
-/** Before so many last steps, operations are only counted. Faults are always listed. */
-const detailedMax = 60;
-/** A longer series of updates only fills a log or a queue. */
+/** Besides the witness's own operations, so many of the first and of the last are listed. Faults always are. */
+const listed = { first: 2, last: 4 };
+/** A longer series of updates may fill a log or a queue. */
 const seriesMax = 12;
 /** A pause of this length may let a program's timers fire. */
 const waitMsMin = 3000;
 
 /**
  * The operations on the witness's key, the faults up to the witness, and the operations on other keys that may matter. A simulated
- * run has `traffic`. It has been shrunk where that is possible, so every update that is left may matter.
+ * run has `traffic`.
  */
 export function stepsTo(
   witness: Witness,
@@ -50,7 +59,7 @@ export function stepsTo(
   const hidden =
     traffic === undefined || breakpoints.length > 0
       ? faults.flatMap((band) => otherUpdatesDuring(band, witness, onKey, operations, endNs))
-      : otherUpdates(operations, onKey, endNs);
+      : otherUpdates(operations, onKey, earlier, endNs);
   const links =
     witness.kind === 'stale' && witness.order === 'causal' ? otherKeysSince(onKey, operations, endNs) : [];
   const timed: TimedStep[] = [
@@ -60,10 +69,8 @@ export function stepsTo(
     ...shown.map((each) => [each.startNs, stepOnKey(each, traffic)] as const),
   ];
   const kept = new Set(withoutPolls(timed.sort(byTime).map(([, step]) => step)));
-  const messages = traffic === undefined ? [] : messageSteps(witness, traffic);
-  const all = [...timed.filter(([, step]) => kept.has(step)), ...messages].sort(byTime);
-  const steps = withShortSeries(withWaits(all));
-  return [...withOperationsCounted(steps.slice(0, -detailedMax)), ...steps.slice(-detailedMax)];
+  const steps = withWaits(timed.filter(([, step]) => kept.has(step)));
+  return withFewOperations(withEqualsFolded(withOtherKeysCounted(steps)), witness);
 }
 
 function byTime([one]: TimedStep, [other]: TimedStep): number {
@@ -78,16 +85,22 @@ function stepOnKey(operation: TimedOperation, traffic: Traffic | undefined): Tes
   };
 }
 
-/** Whatever their outcome, but without the attempts that were repeated. */
+/** Those during a fault, whatever their outcome, but without the attempts that were repeated. Others count only if they are many. */
 function otherUpdates(
   operations: readonly TimedOperation[],
   onKey: readonly TimedOperation[],
+  faults: readonly Band[],
   endNs: number,
 ): readonly TimedOperation[] {
   const own = new Set(onKey);
   const updates = operations.filter((each) => each.startNs < endNs && !isRead(each) && !own.has(each));
   const keyAt = (at: number): unknown => updates[at]?.operation.invocation.key;
-  return updates.filter((each, at) => keyAt(at) !== keyAt(at + 1) || !failsAgain(each, updates[at + 1]));
+  const last = updates.filter(
+    (each, at) => keyAt(at) !== keyAt(at + 1) || !failsAgain(each, updates[at + 1]),
+  );
+  return last.length > seriesMax
+    ? last
+    : last.filter(({ startNs }) => activeIn(faults, startNs, startNs).length > 0);
 }
 
 function withWaits(timed: readonly TimedStep[]): readonly TestStep[] {
@@ -127,18 +140,47 @@ function otherUpdatesDuring(
   return own.length === 0 && toNs < endNs ? updates : [];
 }
 
-/** Of a long series of updates of other keys, keeps the first and the last, and counts the rest. */
-function withShortSeries(steps: readonly TestStep[]): readonly TestStep[] {
-  return seriesOf(steps, isOtherUpdate).flatMap((series) =>
-    series.length > seriesMax ? [series[0]!, counted(series.slice(1, -1)), series.at(-1)!] : series,
+function withOtherKeysCounted(steps: readonly TestStep[]): readonly TestStep[] {
+  return seriesOf(steps, isOtherUpdate).map((series) =>
+    series.length > 1 ? { kind: 'other-keys', count: series.length } : series[0]!,
   );
 }
 
-/** Counts the steps between two changes of the faults. A single step is never replaced by its count. */
-function withOperationsCounted(steps: readonly TestStep[]): readonly TestStep[] {
-  return seriesOf(steps, (step) => !('band' in step)).flatMap((series) =>
-    series.length > 1 ? [counted(series)] : series,
+/** Folds equal updates that no read, wait or fault separates. */
+function withEqualsFolded(steps: readonly TestStep[]): readonly TestStep[] {
+  const isUpdate = (step: TestStep): boolean =>
+    step.kind === 'operation' && !isRead(step.observation.operation);
+  return seriesOf(steps, isUpdate).flatMap((series) => {
+    if (series.length === 1) return series;
+    const equal = groupedBy(
+      series as OperationStep[],
+      ({ observation: { node, value, operation }, ...rest }) =>
+        JSON.stringify([
+          node,
+          value,
+          operation.operation.invocation.f,
+          operation.outcome,
+          operation.expected?.level,
+          rest,
+        ]),
+    );
+    return equal.map((group) => (group.length === 1 ? group[0]! : { ...group[0]!, times: group.length }));
+  });
+}
+
+/** Counts the operations that are not listed. A single step is never replaced by its count. */
+function withFewOperations(steps: readonly TestStep[], witness: Witness): readonly TestStep[] {
+  const named = new Set(
+    Object.values(witness)
+      .flat()
+      .map((part: Partial<Observation> | undefined) => part?.operation),
   );
+  const others = steps.filter((step) => step.kind === 'operation' && !named.has(step.observation.operation));
+  const omitted = new Set(others.slice(listed.first, -listed.last));
+  return seriesOf(steps, (step) => omitted.has(step)).map((series) => {
+    const count = (series as OperationStep[]).reduce((sum, { times = 1 }) => sum + times, 0);
+    return series.length > 1 ? { kind: 'omitted', count } : series[0]!;
+  });
 }
 
 /** Groups consecutive steps that belong to a series. Any other step is a group of its own. */
@@ -154,11 +196,6 @@ function seriesOf(steps: readonly TestStep[], belongs: (step: TestStep) => boole
 
 function isOtherUpdate(step: TestStep): boolean {
   return step.kind === 'operation' && step.otherKey !== undefined && !isRead(step.observation.operation);
-}
-
-function counted(steps: readonly TestStep[]): TestStep {
-  const count = steps.reduce((sum, step) => sum + (step.kind === 'omitted' ? step.count : 1), 0);
-  return { kind: 'omitted', count };
 }
 
 /** A causal chain may lead through any of these. */

@@ -3,8 +3,8 @@ import { nodeId } from '../../harness/base/ids.ts';
 import type { Json } from '../../harness/base/json.ts';
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import { historyDataOf } from '../../reports/data/view.ts';
+import { exchangeLines } from '../../reports/messages/clientExchanges.ts';
 import { findIn } from '../../reports/messages/transit.ts';
-import { exchangeRows } from '../../reports/story/exchanges.ts';
 
 describe('the quoted messages of a Maelstrom operation', () => {
   const listing = { process: 0, f: 'committed', key: 'k1', value: null, node: nodeId(0) };
@@ -25,7 +25,7 @@ describe('the quoted messages of a Maelstrom operation', () => {
     logged('n0', client, { body: { offsets, in_reply_to: 1 } }),
   ];
   const quoted = (...records: MessageRecord[]): readonly string[] =>
-    exchangeRows(operations, findIn(records), 'en').map(({ text }) => text);
+    exchangeLines(operations, findIn(records), 'en');
   const own = exchange('c1', ['0', '1'], { 0: 7 });
 
   it('are its own, although the node served another client meanwhile', () => {

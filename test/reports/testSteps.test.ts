@@ -23,9 +23,12 @@ describe('the explanation of a write that was not handed off', () => {
   };
 
   it('names the node that missed it', () => {
-    assert.match(explain(drawing, scenario).what, /^n1 missed the write/);
-    assert.match(explain(drawing, { ...scenario, language: es }).what, /^n1 no recibió la escritura/);
-    assert.match(explain(drawing, { ...scenario, bands: bands.slice(1) }).what, /^A node missed the write/);
+    assert.match(explain(drawing, scenario).what, /^n1 still did not have write 1\./);
+    assert.match(explain(drawing, { ...scenario, language: es }).what, /^n1 seguía sin tener la escritura/);
+    assert.match(
+      explain(drawing, { ...scenario, bands: bands.slice(1) }).what,
+      /^A node still did not have write 1/,
+    );
   });
 
   it('lists the write of another key that may have displaced it', () => {
@@ -119,6 +122,6 @@ describe('the explanation of an unmet expectation', () => {
       bands: [band('pause', 'n2', 0, 9)],
       config,
     });
-    assert.match(rows[0]!.text, /write 1 on key y at n1; write 2 on key y at n1; wait [\d.]+ s; resume n2/);
+    assert.match(rows[0]!.text, /2 updates of other keys; wait [\d.]+ s; resume n2/);
   });
 });

@@ -5,6 +5,7 @@ import { benchAssessmentMessages } from './areas/benchAssessment.ts';
 import { benchRunMessages } from './areas/benchRun.ts';
 import { benchUsageMessages } from './areas/benchUsage.ts';
 import { calibrationMessages } from './areas/calibration.ts';
+import { callMessages } from './areas/call.ts';
 import { checkMessages } from './areas/check.ts';
 import { circumstanceMessages } from './areas/circumstance.ts';
 import { commandLineMessages } from './areas/commandLine.ts';
@@ -61,6 +62,7 @@ const entries = {
   ...benchRunMessages,
   ...benchUsageMessages,
   ...calibrationMessages,
+  ...callMessages,
   ...checkMessages,
   ...circumstanceMessages,
   ...commandLineMessages,

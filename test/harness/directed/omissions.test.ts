@@ -73,15 +73,12 @@ describe('a directed test without its other keys', function () {
     const keys = new Set(run.history.flatMap(({ key }) => key ?? []));
     assert.equal([...keys].filter((key) => !key.startsWith('nudge')).length, 1, [...keys].join());
     const results = judgeTrial(planScenario(subject.campaign, scenario), run);
-    const { rows } = explainRun(en, run.history, results, { config: run.config, trace: run })!;
+    const { rows, messages } = explainRun(en, run.history, results, { config: run.config, trace: run })!;
     const { steps } = testRowOf(rows[0]!)!;
     assert(
       steps.some((step) => /^write \d+ at n\d, .*got \{/.test(step)),
       steps.join('\n'),
     );
-    assert(
-      steps.some((step) => /^n\d → n\d: .*\{/.test(step)),
-      steps.join('\n'),
-    );
+    assert.match(messages!.text, /n\d → n\d: .*\{/);
   });
 });

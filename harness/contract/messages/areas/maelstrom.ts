@@ -18,7 +18,6 @@ export const maelstromMessages = {
     en: ({ node, request, response }) => `${node} was sent ${request} and answered ${response}`,
     es: ({ node, request, response }) => `${node} recibió ${request} y respondió ${response}`,
   }),
-  'maelstrom.messages': entry({ en: () => 'Messages', es: () => 'Mensajes' }),
   'maelstrom.other-type': entry<Texts<'request'>>({
     en: ({ request }) => `the response to ${request} must have the type "${request}_ok"`,
     es: ({ request }) => `la respuesta a ${request} debe tener el tipo "${request}_ok"`,

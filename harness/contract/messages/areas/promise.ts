@@ -132,20 +132,6 @@ export const promiseMessages = {
     es: ({ count, keys, nodes, acknowledged }) =>
       `${count} actualizaciones más de ${keys === 1 ? 'una clave' : `${keys} claves`} en ${nodes}; confirmadas: ${acknowledged}`,
   }),
-  'promise.call': entry<Texts<'from' | 'to' | 'sent'> & { response: string | null; ms: number | null }>({
-    en: ({ from, to, sent, response, ms }) => {
-      const subject = response === null ? 'it' : `its response, ${response},`;
-      return `${from} → ${to}: ${sent}; ${subject} ${ms === null ? 'was stopped on its way' : `arrived after ${ms} ms`}`;
-    },
-    es: ({ from, to, sent, response, ms }) => {
-      const subject = response === null ? 'el mensaje' : `su respuesta, ${response},`;
-      return `${from} → ${to}: ${sent}; ${subject} ${ms === null ? 'se quedó en el camino' : `llegó tras ${ms} ms`}`;
-    },
-  }),
-  'promise.more-calls': entry<{ count: number }>({
-    en: ({ count }) => `calls between nodes that are not listed: ${count}`,
-    es: ({ count }) => `llamadas entre nodos que no se muestran: ${count}`,
-  }),
   'promise.links': entry<Texts<'from' | 'to'>>({
     en: ({ from, to }) => `the messages from ${from} to ${to}`,
     es: ({ from, to }) => `los mensajes de ${from} a ${to}`,

@@ -3,12 +3,11 @@
  * such as one log out of a response about several. An operation whose messages are in doubt is left out.
  */
 import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
-import type { Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { message, phraseIn } from '../../harness/contract/messages/index.ts';
 import { visible } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { resultsMax, type FindMessages } from '../messages/transit.ts';
+import { resultsMax, type FindMessages } from './transit.ts';
 
 interface Exchange {
   readonly request: JsonObject;
@@ -26,17 +25,17 @@ const requestTypes: Readonly<Record<string, readonly string[]>> = {
   committed: ['list_committed_offsets'],
 };
 
-/** One row for the first few operations, in order of time; none if the log does not show their messages. */
-export function exchangeRows(
+/** A line each for the first few operations, in order of time; none if the log does not show their messages. */
+export function exchangeLines(
   operations: readonly TimedOperation[],
   find: FindMessages | undefined,
   language: Language,
-): readonly Row[] {
+): readonly string[] {
   if (find === undefined) return [];
   const quoted = [...new Set(operations)]
     .slice(0, quotedMax)
     .sort((one, other) => one.startNs - other.startNs);
-  const lines = quoted.flatMap((timed) => {
+  return quoted.flatMap((timed) => {
     const exchange = exchangeOf(timed, find);
     if (exchange === undefined) return [];
     const [request, response] = [exchange.request, exchange.response].map((body) =>
@@ -45,8 +44,6 @@ export function exchangeRows(
     const node = timed.operation.completion!.node!;
     return [phraseIn(message('maelstrom.exchange', { node, request, response }), language)];
   });
-  if (lines.length === 0) return [];
-  return [{ label: phraseIn(message('maelstrom.messages'), language), text: lines.join('\n') }];
 }
 
 function exchangeOf(timed: TimedOperation, find: FindMessages): Exchange | undefined {
