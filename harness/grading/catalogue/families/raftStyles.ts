@@ -130,6 +130,11 @@ const protocolStyles: readonly Style[] = [
     name: 'votes-in-turn',
     description: 'asks for votes in turn',
     edits: [
+      // Otherwise two absent peers of five use up the election timeout, and no candidate ever wins.
+      replace(
+        'call(peer, "/vote", request)',
+        'call(peer, "/vote", request, ELECTION_SECONDS[0] / len(PEERS))',
+      ),
       replace(
         '    for peer in PEERS:\n        spawn(ask_for_vote, peer, request, votes)',
         '    spawn(ask_in_turn, request, votes)',
