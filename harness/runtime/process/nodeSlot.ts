@@ -414,7 +414,12 @@ export class NodeSlot implements TestedNode {
     }
     const errors = join(this.options.folder, 'stderr.log');
     const output = join(this.options.folder, 'stdout.log');
-    const problem = portProblem(this.stderrTail, port, this.options.network?.tablesOf(node));
+    const printed =
+      this.stderrTail === '' || this.complaintBesides(this.stderrTail) !== undefined
+        ? { text: tailOf(output), file: output }
+        : { text: this.stderrTail, file: errors };
+    const complaints = exit === null ? this.stderrTail : `${this.stderrTail}\n${printed.text}`;
+    const problem = portProblem(complaints, port, this.options.network?.tablesOf(node));
     // Closing the cluster kills the nodes that are still starting, as when another one has failed.
     const failure = this.failureOf(exit?.isUnexpected === true ? exit : null);
     return new NotStarted(
@@ -423,10 +428,7 @@ export class NodeSlot implements TestedNode {
         program,
         readyMs: this.options.readyMs,
         exit,
-        printed:
-          this.stderrTail === '' || this.complaintBesides(this.stderrTail) !== undefined
-            ? { text: tailOf(output), file: output }
-            : { text: this.stderrTail, file: errors },
+        printed,
         portProblem: problem,
         listensOn,
         isUnderFaketime: typeof program.clock === 'object',

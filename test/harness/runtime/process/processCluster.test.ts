@@ -280,6 +280,14 @@ describe('a cluster of processes', () => {
     assert.notEqual(cluster.endpoint(nodeId(4)).port, port);
   });
 
+  it('recognises an address in use that a node reports on its standard output', async () => {
+    const command = ['sh', '-c', 'echo "[Errno 98] Address already in use"'];
+    await assert.rejects(
+      start('', { nodes: 1, program: () => ({ command }) }),
+      /hint: .*(address in use|SO_REUSEADDR)/,
+    );
+  });
+
   it('names the program that cannot be started', async () => {
     await assert.rejects(
       start('', { program: () => ({ command: ['no-such-program', '--x'] }) }),
