@@ -18,6 +18,7 @@ export interface FinishedRun {
   readonly target: Pick<SystemUnderTest, 'runsAt'>;
   readonly model: ModelDefaults;
   readonly valid: Results['valid'];
+  readonly gaps?: Results['gaps'];
   /** The path of the run's config.json. */
   readonly configFile: string;
 }
@@ -36,10 +37,14 @@ export async function simCommandAfter(run: FinishedRun, options: WorkerOptions):
   return isAccepted ? simCommandOf(flags) : undefined;
 }
 
-/** A failure is searched for under the run's own faults, and a pass under any. A directed test has nothing to vary. */
+/**
+ * A failure, or a cluster that stopped writing, is searched for under the run's own faults, and a pass under any. A directed test
+ * has nothing to vary.
+ */
 export function simFlagsAfter(run: FinishedRun): SimFlags | undefined {
-  const { settings, config, valid } = run;
-  if (valid === 'unknown' || config.test !== undefined) return undefined;
+  const { settings, config, valid, gaps = [] } = run;
+  const hasStoppedWriting = gaps.some(({ code }) => code === 'no-write');
+  if ((valid === 'unknown' && !hasStoppedWriting) || config.test !== undefined) return undefined;
   const { workload, nodes, guarantee, bug, latency } = settings;
   const flags = {
     workload,
@@ -49,7 +54,7 @@ export function simFlagsAfter(run: FinishedRun): SimFlags | undefined {
     latency: latency === undefined ? undefined : config.latency,
     isolation: config.sandbox && 'sandbox',
     ...systemFlags(config),
-    ...(valid ? flagsOfPass(run) : flagsOfFailure(run)),
+    ...(valid === true ? flagsOfPass(run) : flagsOfFailure(run)),
   };
   return Object.fromEntries(Object.entries(flags).filter(([, value]) => value !== undefined));
 }

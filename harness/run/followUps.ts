@@ -11,7 +11,7 @@ import type { FinishedRun, FollowUp, Step } from './followUp.ts';
 import { lateWrites } from './lateWrites.ts';
 import { missedReads } from './missedReads.ts';
 import { catchUp, firstCommitMs } from './progress/catchUp.ts';
-import { finalDemand } from './progress/finalDemand.ts';
+import { demandAtEnd, finalDemand } from './progress/finalDemand.ts';
 import { canCutFollower } from './progress/missedWrite.ts';
 import { steadyLeader, steadyLeaderMs } from './progress/steadyLeader.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
@@ -39,13 +39,13 @@ export function followUpsMs(
   { timings, progress, settling, catchUpMs, recovery }: RunParts,
   options: RunnerOptions,
 ): number {
-  const { description, config, stalls } = options;
+  const { description, config } = options;
   const { finalReadsTimeoutMs } = timings;
   const { isProxied } = description.roster;
   // The timing of replicas that may be read directly.
   const behindProxy = isProxied ? settling : undefined;
   const replicasMs = behindProxy && surveyMs(timings) + finalReadsTimeoutMs + behindProxy.deadlineMs;
-  const demandMs = stalls?.atEnd === undefined ? 0 : 2 * progress.limitMs;
+  const demandMs = demandAtEnd(options) === undefined ? 0 : 2 * progress.limitMs;
   const withoutMs = isProxied && cutsEachNode(options) ? readsWithoutMs(config.nodes, timings) : 0;
   const progressMs = demandMs + (catchUpMs === 0 ? 0 : catchUpMs + firstCommitMs + steadyLeaderMs);
   const edgeCasesMs = options.asksEdgeCases === true ? finalReadsTimeoutMs : 0;

@@ -4,8 +4,8 @@ import { renderToString } from 'preact-render-to-string';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryResults } from '../data/view.ts';
-import { useWords } from '../page/language.ts';
-import { searchWords } from '../story/search.ts';
+import { useLanguage, useWords } from '../page/language.ts';
+import { searchIntroduction } from '../story/search.ts';
 
 const english = { reproduce: 'Reproduce', search: 'Search', copy: 'Copy', copied: 'Copied' };
 
@@ -17,7 +17,7 @@ const texts: ByLanguage<typeof english> = {
 export function Commands({ results }: { readonly results: HistoryResults }): JSX.Element {
   const { repro, simCommand, valid } = results;
   const words = useWords(texts);
-  const { afterPass, afterFailure } = useWords(searchWords);
+  const language = useLanguage();
   return (
     <>
       {repro !== undefined && (
@@ -29,7 +29,7 @@ export function Commands({ results }: { readonly results: HistoryResults }): JSX
       )}
       {simCommand !== undefined && (
         <div class="repro">
-          <p>{valid === true ? afterPass : afterFailure}</p>
+          <p>{searchIntroduction(valid, language)}</p>
           <span>{words.search}</span>
           <code id="sim-command">{visible(simCommand, 1000)}</code>
           <CopyButton id="copy-sim-command" />

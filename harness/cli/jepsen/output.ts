@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { legible } from '../../../reports/data/text.ts';
-import { searchWords } from '../../../reports/story/search.ts';
+import { searchIntroduction } from '../../../reports/story/search.ts';
 import { ProgramError } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
@@ -19,9 +19,8 @@ export function verdictText({ result, explanation, situation }: Checked, languag
 /** Two lines that lead to the simulator. Undefined if it does not take the system. */
 export function searchText({ valid, simCommand }: RunResult, language: Language): string | undefined {
   if (simCommand === undefined) return undefined;
-  const { afterPass, afterFailure } = searchWords[language];
   const command = commandLine('search', legible(simCommand), language);
-  return `${valid === true ? afterPass : afterFailure}\n${command}`;
+  return `${searchIntroduction(valid, language)}\n${command}`;
 }
 
 /** Throws ProgramError if the program did not start or did not understand its requests. */

@@ -1,17 +1,25 @@
-/** A follow-up of a simulated run: a healed cluster that has not recovered gets the time that proves a stall. */
+/** A follow-up: a healed cluster that has not recovered gets the time that proves a stall. */
 import type { Op } from '../../contract/event.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { message } from '../../contract/messages/index.ts';
 import { roundEvents } from '../../contract/round.ts';
 import { scriptStep, type FinishedRun, type Step } from '../followUp.ts';
+import type { RunnerOptions } from '../runnerOptions.ts';
+import type { StallSearch } from './progressCheck.ts';
 
-export function* finalDemand(run: FinishedRun): Iterable<Step> {
+/** When the healed cluster has to accept a write. A real run follows the rule of a seed with random faults. */
+export function demandAtEnd({ stalls, isLive, awaitsCatchUp }: RunnerOptions): StallSearch['atEnd'] {
+  return isLive === true && awaitsCatchUp === true ? 'if-stuck' : stalls?.atEnd;
+}
+
+export function* finalDemand(run: FinishedRun, options: RunnerOptions): Iterable<Step> {
   const { history, port, roster, progress, stalls } = run;
   const checksProgress = roster.nodes.length > 1 && (stalls !== undefined || run.catchUpMs > 0);
   if (checksProgress && progress.lacksOnlyProbe) progress.caveats.push(message('probe-never-accepted'));
-  if (stalls?.atEnd === undefined || !progress.isDemandedOf(roster.nodes) || !hasWholeRoster(history)) return;
+  const atEnd = demandAtEnd(options);
+  if (atEnd === undefined || !progress.isDemandedOf(roster.nodes) || !hasWholeRoster(history)) return;
   const isStuck = faultEventsIn(history).some((event) => event.kind === 'recovery-write' && !event.ok);
-  if (stalls.atEnd === 'if-stuck' && !isStuck) return;
+  if (atEnd === 'if-stuck' && !isStuck) return;
   yield scriptStep(progress.demand(roster.nodes), port.inMs(2 * progress.limitMs));
 }
 

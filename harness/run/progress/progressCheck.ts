@@ -1,6 +1,6 @@
 /**
  * Decides whether a connected group has stalled. No finite wait proves that, so the limit is a generous multiple of the
- * system's own pace. A busy machine could use it up, so real runs demand only a takeover, within a minute (run/absences).
+ * system's own pace. On real processes, a disturbance of the machine withholds the verdict (results/disturbed.ts).
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Action } from '../../contract/action.ts';

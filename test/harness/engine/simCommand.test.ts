@@ -79,6 +79,12 @@ describe('the sim command after a run', () => {
     );
   });
 
+  it('is given if the cluster stopped writing', async () => {
+    const run = await finished({ model: 'raft' }, 'unknown');
+    const flags = simFlagsAfter({ ...run, gaps: [{ code: 'no-write', text: '' }] });
+    assert.equal(flags?.schedule, run.configFile);
+  });
+
   it('is absent without a verdict, and after a directed test', async () => {
     assert.equal(await commandAfter({ model: 'raft' }, 'unknown'), undefined);
     assert.equal(await commandAfter({ model: 'raft', test: 'stale-read' }, false), undefined);

@@ -7,6 +7,7 @@ import type { WireRequest } from '../../../harness/contract/wire.ts';
 import type { Workload } from '../../../harness/generator/workload.ts';
 import { writesIn } from '../../../harness/generator/writes.ts';
 import { History } from '../../../harness/history/columns/history.ts';
+import type { RunnerOptions } from '../../../harness/run/runnerOptions.ts';
 import type { CustomTest } from '../../../harness/targets/custom/defineTest.ts';
 import { customWorkload } from '../../../harness/targets/custom/workload.ts';
 import { modelNamed } from '../../../nodes/index.ts';
@@ -66,6 +67,17 @@ describe('a write after the faults', () => {
     const { history, endMs } = alteredRun(raft, register, { schedule }, rejectingUntil(limitMs + 12_000));
     assert.equal(resultIn(history)?.['ok'], true);
     assert.ok(endMs < limitMs + 13_000, `ended after ${endMs} ms`);
+  });
+
+  it('is followed on real processes by the wait that proves a stall, as in the simulator', () => {
+    const real = { isLive: true, awaitsCatchUp: true };
+    const stallOf = (untilMs: number, options: Partial<RunnerOptions>) =>
+      alteredRun(raft, register, { schedule }, rejectingUntil(untilMs), options).runner.stall?.explanation;
+    assert.match(stallOf(Infinity, real), /^no write succeeded at n1, n2 and n3 for 20 s/);
+    assert.match(stallOf(Infinity, { stalls: { atEnd: 'if-stuck' } }), /^no write succeeded .* for 20 s/);
+    assert.equal(stallOf(limitMs + 25_000, real), undefined);
+    // A system that does not claim to survive the faults.
+    assert.equal(stallOf(Infinity, { isLive: true }), undefined);
   });
 
   it('is listed in its event, and in neither the client events nor the counts', () => {
