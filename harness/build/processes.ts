@@ -72,6 +72,11 @@ export function gradeJobProgram(): Promise<string> {
   return jobProgram('harness/grading/simulation/gradeSimMain');
 }
 
+/** The path of the program that checks a real run while it goes on. */
+export function watchJobProgram(): Promise<string> {
+  return jobProgram('harness/check/watchMain');
+}
+
 /** The path of the built-in databases' definitions and drivers, for a simulated client. */
 export function simulatedDatabasesModule(): Promise<string> {
   return jobProgram('harness/targets/database/simulatedDatabases');

@@ -46,6 +46,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
       'campaign/programMain',
       'guests/isolated/hostMain',
       'guests/isolated/wardenMain',
+      'check/watchMain',
       'grading/simulation/gradeSimMain',
       'bench/simulated/benchSimMain',
       'selfbench/firstFailure/searchMain',

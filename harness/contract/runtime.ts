@@ -236,6 +236,8 @@ export type Report =
   | { readonly kind: 'from-function'; readonly message: FromFunction }
   | BreakpointReport
   | TrapReport
+  /** The run has failed already: it skips the rest of the schedule, and goes on as at its time limit. */
+  | { readonly kind: 'violated' }
   /** Stop early: heal all faults and skip the rest of the schedule. */
   | { readonly kind: 'interrupt' };
 
@@ -264,7 +266,7 @@ export interface Run {
   readonly observed?: RunObservations;
   /** Set if it takes samples of the nodes' state. */
   readonly states?: SampledStates | undefined;
-  /** Set if it looks for stalls, which only a simulated run does. */
+  /** Set if it looks for stalls in virtual time. */
   readonly watcher?: Watcher | undefined;
   /** Set if it ended because the system made no progress. */
   readonly stall?: InternalFailure | undefined;

@@ -58,6 +58,8 @@ export type InvariantFindings = Pick<StateFindings, 'failure' | 'invariants' | '
 
 /** Checks the nodes' own record of their state. Each call continues where the last one stopped. */
 export interface InvariantCheck {
+  /** Holds that record, which another process may check too. */
+  readonly folder: string;
   /** Checks for about `limitMs` at most, and returns whether there has been a violation. */
   advance(limitMs: number): boolean;
   /** Checks the rest. `startedNs` is the start of the history on the machine's monotonic clock. */

@@ -7,7 +7,7 @@ import { message, type Phrase } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { InvariantCheck } from '../contract/state.ts';
-import { judge } from '../results/judge.ts';
+import { judge, type JudgedPlan } from '../results/judge.ts';
 import type { Plan } from './plan.ts';
 
 /** From which phases a run may end, and how long after it has reached them. */
@@ -53,10 +53,14 @@ export class EarlyEnd {
     if (this.ofNodes?.advance(sliceMs) === true) return abandoned;
     if (waitedMs < this.waitMs) return undefined;
     this.waitMs *= 2;
-    const effort = { budget: deadlineBudget(() => performance.now(), checkBudgetMs), depth: verdictOnly };
-    const { valid } = judge(this.plan, { ...this.recordedSoFar(), abandoned }, effort);
-    return valid === false ? abandoned : undefined;
+    return isViolatedSoFar(this.plan, this.recordedSoFar()) ? abandoned : undefined;
   }
+}
+
+/** Whether a run would have a violation if it ended now. False if a quick check cannot tell. */
+export function isViolatedSoFar(plan: JudgedPlan, recorded: Recorded): boolean {
+  const effort = { budget: deadlineBudget(() => performance.now(), checkBudgetMs), depth: verdictOnly };
+  return judge(plan, { ...recorded, abandoned: message('ended-at-violation') }, effort).valid === false;
 }
 
 /**

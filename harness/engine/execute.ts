@@ -15,7 +15,7 @@ import { watchProcessors } from '../runtime/process/machineWatch.ts';
 import { runPaths, type RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
 import { DisturbanceWatch } from '../runtime/process/disturbanceWatch.ts';
-import { driveRun, type DriverOptions } from '../runtime/process/processDriver.ts';
+import { driveRun, type DriverOptions, type DriverResult } from '../runtime/process/processDriver.ts';
 import type { RunningSystem, StartContext } from '../targets/systemUnderTest.ts';
 import { EarlyEnd } from './earlyEnd.ts';
 import { failureToRestart } from './failedRestarts.ts';
@@ -23,6 +23,7 @@ import { NodeOutput } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
 import { deadlineMsOf, runnerOf } from './planned.ts';
 import { recordedOf, type RecordedOnProcesses } from './record.ts';
+import { endsAtViolation, watchForViolation, type Watched } from './violationWatch.ts';
 
 export interface RunObserver {
   onRecord(op: Op): void;
@@ -108,7 +109,8 @@ async function executeWatched(
     const preflight = plan.testFunction ? undefined : target.preflight?.(run, plan, folder.paths);
     const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
     const busyShare = watchProcessors();
-    const driven = await driveRun({
+    const watched = { history, states: run.states, statusFolder: invariantCheck?.folder };
+    const driven = await driveWatching(plan, isGraded ? undefined : watched, {
       run: preflight?.run ?? run,
       cluster,
       client,
@@ -149,6 +151,23 @@ async function executeWatched(
     writes.attempt(() => writer.close());
     await linkWatch?.stop();
     await system.close();
+  }
+}
+
+/** With `watched`, a run without a time limit skips the rest of its faults once it has a violation. */
+async function driveWatching(
+  plan: Plan,
+  watched: Watched | undefined,
+  options: DriverOptions,
+): Promise<DriverResult> {
+  const ended = new AbortController();
+  const isWatched = watched !== undefined && endsAtViolation(plan);
+  const isViolated = isWatched ? watchForViolation(plan, watched, ended.signal) : undefined;
+  try {
+    return await driveRun({ ...options, isViolated });
+  } finally {
+    ended.abort();
+    await isViolated;
   }
 }
 

@@ -72,11 +72,10 @@ async function runIn(
   };
   const start = { signal, runOnHost, capture: capture?.links, defersRemoval: true } as const;
   const ended = await execute(plan, folder, observer, start, capture?.clients);
-  const outcome = withWarning(ended, whyRestarted);
-  const execution = 'problem' in outcome ? undefined : outcome;
+  const execution = 'problem' in ended ? undefined : ended;
 
   if (execution && !isMoving) onProgress({ kind: 'checking' });
-  const checked = resultsOf(plan, outcome);
+  const { outcome, checked } = judged(plan, withWarning(ended, whyRestarted));
   // A violation stands on any network, but what a directed test expects depends on its cuts.
   const stands = checked.valid === false && checked.checkers[expectations.name]?.valid !== false;
   if (isMoving && !stands && !signal.aborted) {
@@ -84,7 +83,8 @@ async function runIn(
     rmSync(folder.paths.folder, { recursive: true, force: true });
     throw new LinksBypassed();
   }
-  const finished = { ...plan, settings, valid: checked.valid, configFile: folder.paths.config };
+  const { valid, gaps } = checked;
+  const finished = { ...plan, settings, valid, gaps, configFile: folder.paths.config };
   const simCommand = settings.suggestsSim && (await simCommandAfter(finished, { signal, killAfterMs: 0 }));
   const results = {
     ...withUntried(checked, plan),
@@ -110,6 +110,18 @@ async function runIn(
     throw new HarnessError(message('history-unwritable', { error: execution.writeError.message }));
   if (execution && written.status === 'rejected') throw written.reason;
   return result;
+}
+
+/** Later samples of a node's state can explain what seemed to be a violation. A run that skipped faults for it must not pass. */
+function judged<Outcome extends Recorded>(
+  plan: Plan,
+  outcome: Outcome,
+): { outcome: Outcome; checked: Results } {
+  const checked = resultsOf(plan, outcome);
+  const hasSkipped = checked.coded?.some(({ code }) => code === 'faults-ended-at-violation') === true;
+  if (checked.valid !== true || !hasSkipped) return { outcome, checked };
+  const unfinished = { ...outcome, abandoned: message('violation-withdrawn') };
+  return { outcome: unfinished, checked: resultsOf(plan, unfinished) };
 }
 
 function withWarning<Outcome extends Recorded>(outcome: Outcome, warning: Phrase | undefined): Outcome {

@@ -47,7 +47,8 @@ interface Parts {
 
 type FaultsReport = Exclude<
   Report,
-  { readonly kind: 'start' | 'wake' | 'outcome' | 'state' | 'interrupt' | 'from-function' } | BreakpointReport
+  | { readonly kind: 'start' | 'wake' | 'outcome' | 'state' | 'violated' | 'interrupt' | 'from-function' }
+  | BreakpointReport
 >;
 
 /** How long an interrupted run waits for restarts: a little longer than the hooks of a restart may go on. */

@@ -133,6 +133,9 @@ export class Runner implements Run {
         faults.handle(report);
         if (this.isMainPhase) this.heal();
         return;
+      case 'violated':
+        if (this.isMainPhase) this.endAtViolation();
+        return;
       case 'breakpoint-set':
       case 'message':
         return director?.onBreakpoint?.(report);
@@ -233,6 +236,13 @@ export class Runner implements Run {
   private scheduleNext(next: Next, done: () => void): void {
     if (next === 'done') done();
     else this.parts.port.timers.set('generator', next.untilNs);
+  }
+
+  private endAtViolation(): void {
+    this.warnings.push(
+      message('faults-ended-at-violation', { seconds: this.options.config.timeLimitSeconds }),
+    );
+    this.heal();
   }
 
   private heal(): void {

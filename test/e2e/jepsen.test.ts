@@ -20,6 +20,15 @@ describe('jepsen, end to end', () => {
     return { code, results: JSON.parse(stdout) as Printed };
   };
 
+  it('a run without --time-limit goes on to its final reads soon after a violation', async () => {
+    const { code, results } = await jepsen(
+      ...'--set reads=follower --guarantee linearizable --seed 1'.split(' '),
+    );
+    assert.equal(code, 1);
+    assert.match(results.warnings.join('\n'), /ended soon after its first violation; with --time-limit 30/);
+    assert.equal(typeof results.figures?.lost, 'number');
+  });
+
   it('a correct Raft is found valid under the default faults, and the run folder is complete', async () => {
     const { code, results } = await jepsen('--time-limit', '6', '--seed', '7');
     assert.equal(code, 0, JSON.stringify(results.reasons));

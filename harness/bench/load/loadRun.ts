@@ -161,6 +161,7 @@ export class LoadRun implements Run {
       case 'trap':
       case 'state':
       case 'from-function':
+      case 'violated':
         return;
       case 'exited':
         throw new HarnessError(message('bench-exited-under-load', { node: report.node, why: report.why }));

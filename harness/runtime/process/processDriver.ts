@@ -67,6 +67,8 @@ export interface DriverOptions {
   readonly interruptGraceMs?: number;
   /** Interrupts the run when aborted: it heals and ends early. */
   readonly signal?: AbortSignal;
+  /** If it resolves with true, the run is told that it has a violation. It must not reject. */
+  readonly isViolated?: Promise<boolean> | undefined;
   /** Use sub-millisecond timers, for benchmarks. Costs a thread. */
   readonly usesPreciseTimer?: boolean;
   /** Called after the run has processed each report, for live views. */
@@ -154,6 +156,7 @@ class ProcessDriver {
     this.report({ kind: 'start' });
     for (const report of missed) this.report(report);
     if (options.signal?.aborted === true) this.onAbort();
+    void options.isViolated?.then((isViolated) => isViolated && this.report({ kind: 'violated' }));
   }
 
   close(): void {

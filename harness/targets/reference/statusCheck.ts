@@ -20,6 +20,7 @@ interface Life {
 type Violation = NonNullable<ReturnType<InvariantWatch>>;
 
 export class StatusCheck implements InvariantCheck {
+  readonly folder: string;
   private readonly recorded: RecordedStatuses;
   private readonly reader: StatusReader;
   private readonly watch: InvariantWatch;
@@ -33,6 +34,7 @@ export class StatusCheck implements InvariantCheck {
   private readonly warnings: Message[] = [];
 
   constructor(recorded: RecordedStatuses) {
+    this.folder = recorded.folder;
     this.recorded = recorded;
     this.reader = new StatusReader(recorded.folder);
     this.watch = watchInvariants(recorded.model, recorded.fronts);

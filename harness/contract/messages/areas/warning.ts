@@ -265,6 +265,18 @@ export const warningMessages = {
     es: () =>
       'interrumpida: la ejecución terminó antes de tiempo, y solo se comprobó el historial hasta ese momento',
   }),
+  'faults-ended-at-violation': entry<{ seconds: number }>({
+    en: ({ seconds }) =>
+      `the run ended soon after its first violation; with --time-limit ${seconds}, it goes on`,
+    es: ({ seconds }) =>
+      `la ejecución terminó poco después de su primera violación; con --time-limit ${seconds}, continúa`,
+  }),
+  'violation-withdrawn': entry({
+    en: () =>
+      'the run ended early at a violation that the final check did not confirm. Repeat it with --time-limit',
+    es: () =>
+      'la ejecución terminó antes por una violación que la comprobación final no confirmó. Repítela con --time-limit',
+  }),
   'ended-at-violation': entry({
     en: () => 'the run already had a violation, so it stopped waiting for the cluster to recover',
     es: () => 'la ejecución ya tenía una violación, así que dejó de esperar a que el clúster se recuperara',
