@@ -281,9 +281,9 @@ describe('a cluster of processes', () => {
   });
 
   it('recognises an address in use that a node reports on its standard output', async () => {
-    const command = ['sh', '-c', 'echo "[Errno 98] Address already in use"'];
+    const script = 'echo "[Errno 98] Address already in use"';
     await assert.rejects(
-      start('', { nodes: 1, program: () => ({ command }) }),
+      start('', { nodes: 1, program: ({ port }) => ({ command: ['sh', '-c', script, String(port)] }) }),
       /hint: .*(address in use|SO_REUSEADDR)/,
     );
   });
