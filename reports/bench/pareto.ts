@@ -52,6 +52,7 @@ export function placeLabels<Label extends PointLabel>(
     const isFree = (place: Box): boolean =>
       isInside(place) &&
       !taken.some((other) => overlap(place, other)) &&
+      !labels.some((other) => other.isBold && crosses(label, anchorOf(place, label), other)) &&
       !lineTo(place, label).some((step) => texts.some((text) => overlap(step, text)));
     const free =
       placesNear(label, width).find(isFree) ??
@@ -95,6 +96,13 @@ function lineTo(place: Box, point: Position): readonly Box[] {
     width: 0,
     height: 0,
   }));
+}
+
+/** Whether the line passes over the dot. One that starts on the dot may lead away from it. */
+function crosses(from: Position, to: Position, dot: Position): boolean {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const along = Math.min(1, ((dot.x - from.x) * dx + (dot.y - from.y) * dy) / (dx * dx + dy * dy));
+  return along > 0 && Math.hypot(from.x + along * dx - dot.x, from.y + along * dy - dot.y) < gridStep;
 }
 
 /** The nearest point of the box. Its right end is left out, because the text may be shorter than estimated. */

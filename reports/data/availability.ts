@@ -35,6 +35,20 @@ export function downtimeText(down: number, language: Language = 'en'): string {
   return decimal(`${amount < 10 ? Number(amount.toFixed(1)) : Math.round(amount)} ${name}`, language);
 }
 
+const roundAmounts = { days: [3, 30], h: [1, 10], min: [1, 10], s: [1, 10], ms: [10, 100] } as const;
+
+/** Round downtimes in a year, for an axis. Each is at most ten times the next shorter one. */
+export function downtimeTicks(
+  language: Language,
+): readonly { readonly down: number; readonly text: string }[] {
+  return units.flatMap(([name, seconds]) =>
+    roundAmounts[name].map((amount) => ({
+      down: (amount * seconds) / yearSeconds,
+      text: `${amount} ${name === 'days' ? days[language] : name}`,
+    })),
+  );
+}
+
 /** 0.01 → `1`, without the noise of binary fractions. */
 export function percentageOf(probability: number): number {
   return Number((probability * 100).toPrecision(10));

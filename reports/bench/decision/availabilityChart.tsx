@@ -1,6 +1,6 @@
 /** Plots latency against downtime, and marks the configurations that no other beats on both. */
 import type { JSX } from 'preact';
-import { downtimeText } from '../../data/availability.ts';
+import { downtimeText, downtimeTicks } from '../../data/availability.ts';
 import { listed, milliseconds } from '../../data/format.ts';
 import { round } from '../../plots/round.ts';
 import { Chart, latencyTicks, plotHeight, plotWidth } from '../chart.tsx';
@@ -122,7 +122,10 @@ export function AvailabilityChart(props: ChartProps): JSX.Element | null {
         <PointLabels labels={labels} dots={[...marked, ...unmarked].map(at)} />
       </Chart>
       <p class="note">
-        {words.howToRead(summary)}
+        {words.howToRead}
+        {front.length === 0 && ` ${words.noneCompetes}`}
+        {dots.some(({ name }) => name === best) && words.greenDot}
+        {front.some(({ name }) => name !== best) && words.blueDots}
         {unmarked.some(({ competes }) => competes) && words.hollowDots}
         {unmarked.some(({ competes }) => !competes) && words.smallDots}
         {/* A phone has room for only the best one's name. */}
@@ -144,7 +147,7 @@ interface Axes {
   readonly yTicks: ReturnType<typeof latencyTicks>;
 }
 
-/** Both are logarithmic: one step down is a tenth of the downtime. */
+/** Both are logarithmic. */
 function axesOf(dots: readonly Dot[], requiredNines: number, language: Language): Axes {
   const means = dots.map(({ meanMs }) => Math.max(meanMs, 1e-3));
   const [fromMs, toMs] = [Math.min(...means) / 1.5, Math.max(...means) * 1.5];
@@ -158,9 +161,8 @@ function axesOf(dots: readonly Dot[], requiredNines: number, language: Language)
     x,
     y,
     xTicks: latencyTicks(Object.assign(x, { domain: () => [fromMs, toMs] }), language),
-    yTicks: Array.from({ length: high - low + 1 }, (_, step) => low + step).map((value) => ({
-      at: y(value),
-      text: downtimeText(10 ** -value, language),
-    })),
+    yTicks: downtimeTicks(language)
+      .filter(({ down }) => down <= 10 ** -low && down >= 10 ** -high)
+      .map(({ down, text }) => ({ at: y(-Math.log10(down)), text })),
   };
 }
