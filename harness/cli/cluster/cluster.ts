@@ -48,7 +48,7 @@ export function clusterCommand(): Command {
   })
     .addHelpText(
       'after',
-      `\nExample:\n  npm run cluster -- --model raft --nodes 3\n\nConsole commands:\n${helpText}`,
+      `\nExample:\n  npm run cluster -- --model raft --nodes 3\n\nConsole commands:\n${helpText()}`,
     )
     .action((flags: Flags) => runCluster(flags));
 }

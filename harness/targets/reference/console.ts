@@ -96,8 +96,12 @@ export class ClusterConsole {
         return this.query({ method: 'POST', path: '/transfer', body: { to: command.node } }, null);
       case 'status':
         return this.status();
-      case 'help':
-        return helpText;
+      case 'help': {
+        const { profile, membership } = this.service;
+        return helpText(
+          (need) => (need === 'membership' ? membership : profile.operations[need]) !== undefined,
+        );
+      }
       case 'problem':
         return command.why;
       case 'nothing':

@@ -35,9 +35,13 @@ export interface Prompt {
 type MenuChoice = 'write' | 'read';
 const menuWords: Readonly<Record<MenuChoice, readonly string[]>> = { write: ['key', 'value'], read: ['key'] };
 
+type Need = Action['kind'] | 'membership';
+
 interface Verb {
   readonly usage: string;
   readonly meaning: string;
+  /** What the model must support. */
+  readonly needs?: Need;
   /** Returns null if the arguments do not match the usage. */
   parse(words: readonly string[]): ConsoleCommand | null;
 }
@@ -51,17 +55,25 @@ const verbs: Readonly<Record<string, Verb>> = {
   1: {
     usage: '1 [KEY VALUE]',
     meaning: 'write as a client would (through a proxy, if there is one); prompts for missing arguments',
+    needs: 'write',
     parse: (words) => menuCommand('write', words),
   },
-  2: { usage: '2 [KEY]', meaning: 'read as a client would', parse: (words) => menuCommand('read', words) },
+  2: {
+    usage: '2 [KEY]',
+    meaning: 'read as a client would',
+    needs: 'read',
+    parse: (words) => menuCommand('read', words),
+  },
   read: {
     usage: 'read KEY [@NODE]',
     meaning: 'read a key from the leader, or from NODE',
+    needs: 'read',
     parse: (words) => requestCommand(words, 1, ([key = '']) => ({ kind: 'read', key })),
   },
   write: {
     usage: 'write KEY VALUE [@NODE]',
     meaning: 'write a key; VALUE is JSON or plain text',
+    needs: 'write',
     parse: (words) =>
       requestCommand(words, 2, ([key = '', value = '']) => ({
         kind: 'write',
@@ -72,6 +84,7 @@ const verbs: Readonly<Record<string, Verb>> = {
   cas: {
     usage: 'cas KEY FROM TO [@NODE]',
     meaning: 'compare-and-set',
+    needs: 'cas',
     parse: (words) =>
       requestCommand(words, 3, ([key = '', from = '', to = '']) => ({
         kind: 'cas',
@@ -83,6 +96,7 @@ const verbs: Readonly<Record<string, Verb>> = {
   append: {
     usage: 'append KEY VALUE [@NODE]',
     meaning: 'append to a list',
+    needs: 'txn',
     parse: (words) =>
       requestCommand(words, 2, ([key = '', value = '']) => ({
         kind: 'txn',
@@ -92,11 +106,13 @@ const verbs: Readonly<Record<string, Verb>> = {
   delete: {
     usage: 'delete KEY [@NODE]',
     meaning: 'delete a key',
+    needs: 'delete',
     parse: (words) => requestCommand(words, 1, ([key = '']) => ({ kind: 'delete', key })),
   },
   increment: {
     usage: 'increment AMOUNT [@NODE]',
     meaning: 'add to the counter; a negative amount subtracts',
+    needs: 'increment',
     parse: (words) => {
       const amount = Number(words[0]);
       if (!Number.isSafeInteger(amount)) return null;
@@ -106,6 +122,7 @@ const verbs: Readonly<Record<string, Verb>> = {
   count: {
     usage: 'count [@NODE]',
     meaning: 'read the counter',
+    needs: 'increment',
     parse: (words) => requestCommand(words, 0, () => ({ kind: 'count', key: counterKey })),
   },
   kill: { usage: 'kill NODE', meaning: 'send SIGKILL', parse: onNode('kill') },
@@ -122,10 +139,21 @@ const verbs: Readonly<Record<string, Verb>> = {
   add: {
     usage: 'add',
     meaning: 'start a new node and add it to the cluster',
+    needs: 'membership',
     parse: withoutArguments('add'),
   },
-  remove: { usage: 'remove NODE', meaning: 'remove a node from the cluster', parse: onNode('remove') },
-  transfer: { usage: 'transfer NODE', meaning: 'transfer leadership to a node', parse: onNode('transfer') },
+  remove: {
+    usage: 'remove NODE',
+    meaning: 'remove a node from the cluster',
+    needs: 'membership',
+    parse: onNode('remove'),
+  },
+  transfer: {
+    usage: 'transfer NODE',
+    meaning: 'transfer leadership to a node',
+    needs: 'membership',
+    parse: onNode('transfer'),
+  },
   status: {
     usage: 'status',
     meaning: "show each node's state and leader, and the cut links",
@@ -139,12 +167,16 @@ const verbs: Readonly<Record<string, Verb>> = {
   },
 };
 
-export const helpText: string = Object.values(verbs)
-  .map(
-    ({ usage, meaning }) =>
-      `  ${usage.length < 28 ? usage.padEnd(28) : `${usage}\n${' '.repeat(30)}`}${meaning}`,
-  )
-  .join('\n');
+/** The commands that a model supports, or all. */
+export function helpText(supports: (need: Need) => boolean = () => true): string {
+  return Object.values(verbs)
+    .filter(({ needs }) => needs === undefined || supports(needs))
+    .map(
+      ({ usage, meaning }) =>
+        `  ${usage.length < 28 ? usage.padEnd(28) : `${usage}\n${' '.repeat(30)}`}${meaning}`,
+    )
+    .join('\n');
+}
 
 /** Familiar names from the HTTP routes and from shells. */
 const synonyms = new Map([

@@ -55,9 +55,15 @@ describe('the console parser', () => {
       const command = parseLine(line);
       assert.ok(command.kind === 'problem');
       assert.match(command.why, /^expected: /);
-      assert.ok(helpText.includes(command.why.slice('expected: '.length)));
+      assert.ok(helpText().includes(command.why.slice('expected: '.length)));
     });
   }
+
+  it('offers only the commands that a model supports', () => {
+    const help = helpText((need) => need === 'read' || need === 'write');
+    assert.match(help, /^ {2}read KEY[^]*^ {2}kill NODE/m);
+    assert.doesNotMatch(help, /^ {2}(cas|add|transfer)\b/m);
+  });
 
   it('prompts for the missing arguments of a menu choice, one per line', () => {
     const key = parseLine('1');
