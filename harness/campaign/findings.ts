@@ -38,8 +38,6 @@ export interface FindingOptions extends Storage {
   readonly onShrink?: (seed: number) => void;
   /** Called with each assumption, and if the first failure could not be shrunk or stored. The result is still valid. */
   readonly onWarning?: (warning: Phrase) => void;
-  /** Called with a hint that does not bear on the result. */
-  readonly onNote?: (note: Phrase) => void;
 }
 
 /** Failures of which no run was recorded. Only the shards of earlier releases have the last. */

@@ -6,7 +6,7 @@ import { UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { perNodeConcurrency } from '../contract/runOptions.ts';
 import { maelstromProfile } from './trials/maelstromProfile.ts';
-import { parseProfile, revisionNotes, withNewestUnlessSeeded } from './trials/profileName.ts';
+import { parseProfile, withNewestUnlessSeeded } from './trials/profileName.ts';
 import { seedTrafficOf, Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { profileOf } from './trials/trialPlan.ts';
@@ -101,7 +101,6 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
       '--shard needs --seed (the same for all shards) and at least as many seeds as shards',
     );
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };
-  for (const note of revisionNotes(options)) options.onNote?.(note);
   const overdue = budget === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * budget));
   let hasWarned = false;
   if (leavesUndecided(options)) options.onWarning?.(message('thresholds-not-decided'));

@@ -10,12 +10,7 @@ import { perMinute, simResultOf, type SeedRange, type SimResult } from './result
 import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
 import { Workers } from './workers.ts';
-import {
-  directedProfile,
-  parseProfile,
-  revisionNotes,
-  withNewestUnlessSeeded,
-} from './trials/profileName.ts';
+import { directedProfile, parseProfile, withNewestUnlessSeeded } from './trials/profileName.ts';
 
 export interface TestResult extends SimResult {
   readonly test: string;
@@ -63,7 +58,6 @@ export async function simulateTests(
   if (unused !== undefined || options.shard !== undefined)
     throw new UsageError(`--test defines its own operations and faults: omit ${unused ?? '--shard'}`);
   const { seeds = defaults.seeds, jobs = availableParallelism(), signal } = options;
-  for (const note of revisionNotes(options)) options.onNote?.(note);
   const first = chosen?.[0];
   return Workers.use(first ? optionsOf(first, options) : options, signal, async (workers) => {
     const tests = chosen ?? workers.tests.map((test) => ({ test, title: test }));

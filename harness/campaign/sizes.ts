@@ -62,9 +62,7 @@ export async function sizedFor(subject: SimSubject, seed: number): Promise<Sized
 /** The program may be right for the size that its author had in mind, so a failure says how to state that. */
 export function onOtherSize(trial: Trial, nodes: number): Trial {
   const sized = { ...trial, otherSize: nodes };
-  return trial.outcome === 'passed' || trial.vacuous
-    ? sized
-    : withCaveat(sized, message('size-unstated', { nodes }));
+  return trial.outcome === 'passed' || trial.vacuous ? sized : withCaveat(sized, message('size-unstated'));
 }
 
 function withCaveat(trial: Trial, caveat: Phrase): Trial {

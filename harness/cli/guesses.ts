@@ -23,8 +23,10 @@ const commandSynonyms: Readonly<Record<string, readonly string[]>> = {
 /** Each flag, and other words for it. */
 const flagSynonyms: Readonly<Record<string, readonly string[]>> = {
   '--seeds': ['repeat', 'runs', 'iterations', 'count'],
-  '--time-limit': ['duration', 'time', 'seconds'],
   '--budget': ['time-limit', 'timeout'],
+  '--time-limit': ['duration', 'time', 'seconds', 'timeout'],
+  '--nodes': ['n', 'replicas'],
+  '--guarantee': ['consistency'],
   '--language': ['lang', 'locale', 'idioma'],
   '--out': ['output'],
   '--jobs': ['workers', 'parallel'],
@@ -51,12 +53,15 @@ export function intendedCommands(name: string, args: readonly string[]): readonl
 export function intendedFlag(typed: string, command: Command): string | undefined {
   const [, name = '', attached] = /^-+([^=]*)(?:=(.*))?$/.exec(typed) ?? [];
   const has = (flag: string): boolean => command.options.some(({ long }) => long === flag);
-  const option = has('--set') ? modelOption(name, command.opts()) : undefined;
-  if (option === undefined)
-    return Object.keys(flagSynonyms).find((flag) => has(flag) && flagSynonyms[flag]!.includes(name));
+  const option = has('--set') && typed !== '-n' ? modelOption(name, command.opts()) : undefined;
   const next = command.args[command.args.indexOf(typed) + 1];
   const value = attached ?? (next === undefined || next.startsWith('-') ? 'VALUE' : next);
-  return shellCommand(['--set', `${option}=${value}`]);
+  if (option !== undefined) return shellCommand(['--set', `${option}=${value}`]);
+  if (/^quorums?$/.test(name) && has('--set')) {
+    const [read = '', write = read] = value.split(',');
+    return shellCommand(['--set', `r=${read}`, '--set', `w=${write}`]);
+  }
+  return Object.keys(flagSynonyms).find((flag) => has(flag) && flagSynonyms[flag]!.includes(name));
 }
 
 /** Without `--model`, the program may implement any of them. */

@@ -1,4 +1,4 @@
-/** `ordeal list`: the models with their options and bugs, and the workloads, faults and guarantees. */
+/** `ordeal list`: the names of the models, workloads, faults and guarantees, or the details of one name or topic. */
 import { Command } from 'commander';
 import { models } from '../../nodes/index.ts';
 import { defaultOptions } from '../contract/options.ts';
@@ -18,7 +18,7 @@ import { challenges } from '../targets/maelstrom/challenges.ts';
 import { dialects } from '../targets/maelstrom/dialects.ts';
 import { topologies } from '../targets/maelstrom/topology.ts';
 import { metricNames } from '../results/traffic.ts';
-import { choose } from '../text/choice.ts';
+import { unknownName } from '../text/choice.ts';
 import { modelTexts } from '../playground/index.ts';
 import { localized, phraseIn } from '../contract/messages/index.ts';
 import type { Language } from '../contract/language.ts';
@@ -31,6 +31,18 @@ import { workloadLines, workloadsOf, workloadTable } from '../engine/workloadSup
 import { applicableFaults } from '../engine/faultChoice.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { print } from './terminal.ts';
+
+interface Entry {
+  readonly name: string;
+  readonly lines: readonly string[];
+}
+
+interface Topic {
+  readonly heading: string;
+  readonly entries: readonly Entry[];
+  /** The lines below the entries. */
+  readonly notes?: readonly string[];
+}
 
 function describeOption(option: OptionSpec, meaning: string, words: ListWords): string {
   if (option.type === 'text') return `--set ${option.name}=${option.form}  ${meaning}`;
@@ -78,15 +90,16 @@ function describeDatabase(database: Database, words: ListWords): string[] {
   ];
 }
 
-/** Throws UsageError for an unknown name. */
-async function descriptionOf(name: string, words: ListWords): Promise<string> {
-  if (Object.hasOwn(topics, name)) return (await topics[name]!(words)).join('\n');
-  const database = databases.find((one) => one.name === name);
-  const lines =
-    database === undefined
-      ? describeModel(choose('model', models, name), words)
-      : describeDatabase(database, words);
-  return `${lines.map((line) => line.slice(2)).join('\n')}\n`;
+/** The details of a topic, or of everything that has this name. Throws UsageError for an unknown name. */
+export async function descriptionOf(name: string, words: ListWords): Promise<string> {
+  if (Object.hasOwn(topics, name)) {
+    const { heading, entries, notes = [] } = await topics[name]!(words);
+    return [heading, ...entries.flatMap(({ lines }) => lines), ...notes].join('\n');
+  }
+  const entries = (await allTopics(words)).flatMap((topic) => topic.entries);
+  const lines = entries.filter((entry) => entry.name === name).flatMap((entry) => entry.lines);
+  if (lines.length === 0) throw unknownName('model', namesOf(models), name);
+  return lines.map((line) => line.slice(2)).join('\n');
 }
 
 function namesOf(items: readonly { readonly name: string }[]): readonly string[] {
@@ -97,8 +110,12 @@ function named(
   registry: Registry,
   items: readonly { readonly name: string; readonly meaning: string }[],
   words: ListWords,
-): string[] {
-  return items.map((item) => `  ${item.name}: ${words.meaning(registry, item.name, item.meaning)}`);
+): Entry[] {
+  return items.map(({ name, meaning }) => entryOf(name, words.meaning(registry, name, meaning)));
+}
+
+function entryOf(name: string, meaning: string): Entry {
+  return { name, lines: [`  ${name}: ${meaning}`] };
 }
 
 /** It loads all of grading, so it waits until it is needed: `jepsen` has this command too. */
@@ -106,47 +123,66 @@ function loadUnits(): Promise<typeof listUnits> {
   return import('./listUnits.ts');
 }
 
-type Topic = (words: ListWords) => readonly string[] | Promise<readonly string[]>;
-
-/** The lines of each part of the list, by the name that selects it. */
-const topics: Readonly<Record<string, Topic>> = {
-  models: (words) => [words.models, ...models.flatMap((model) => describeModel(model, words))],
-  workloads: (words) => [
-    words.workloads,
-    ...named('workloads', workloads, words),
-    words.judged,
-    ...workloadLines(workloadTable(models)),
-  ],
-  faults: (words) => [
-    `${words.faults} (${words.byDefault}: ${faultsDefault.join(', ')}, ${words.unlessUnclaimed})`,
-    ...named('faults', faults, words),
-  ],
-  units: async (words) => (await loadUnits()).unitLines(words.language),
-  tests: (words) => [
-    words.tests,
-    ...directedTests.map(
-      ({ name, mistake, models }) => `  ${name}: ${phraseIn(mistake, words.language)} (${models.join(', ')})`,
+/** Each part of the list, by the name that selects it. */
+export const topics: Readonly<Record<string, (words: ListWords) => Topic | Promise<Topic>>> = {
+  models: (words) => ({
+    heading: words.models,
+    entries: models.map((model) => ({ name: model.name, lines: describeModel(model, words) })),
+  }),
+  workloads: (words) => ({
+    heading: words.workloads,
+    entries: named('workloads', workloads, words),
+    notes: [words.judged, ...workloadLines(workloadTable(models))],
+  }),
+  faults: (words) => ({
+    heading: `${words.faults} (--faults)`,
+    entries: named('faults', faults, words),
+    notes: [`  ${words.byDefault}: ${faultsDefault.join(', ')}, ${words.unlessUnclaimed}`],
+  }),
+  units: async (words) => {
+    const { unitWords, listedUnits, unitNotes } = await loadUnits();
+    const entries = listedUnits(words.language).map(({ name, title }) => entryOf(name, title));
+    return { heading: unitWords[words.language].heading, entries, notes: unitNotes(words.language) };
+  },
+  tests: (words) => ({
+    heading: words.tests,
+    entries: directedTests.map(({ name, mistake, models }) =>
+      entryOf(name, `${words.looksFor} ${phraseIn(mistake, words.language)} (${models.join(', ')})`),
     ),
-  ],
-  specs: (words) => [words.specs, ...named('specs', specs, words)],
-  guarantees: (words) => [
-    words.guarantees,
-    ...guarantees.map((level) => `  ${level}: ${words.guarantee(level, meaningOf(level))}`),
-  ],
-  systems: (words) => [words.systems, ...databases.flatMap((database) => describeDatabase(database, words))],
-  maelstrom: (words) => [
-    words.maelstrom,
-    `  --workload: ${namesOf(dialects).join(', ')}`,
-    `  --topology: ${topologies.join(', ')}`,
-    `  --challenge: ${namesOf(challenges).join(', ')}`,
-    `  --fail-if: ${metricNames.join(', ')}`,
-  ],
-  networks: (words) => [words.networks, `  ${words.networkForms}`],
+  }),
+  specs: (words) => ({ heading: words.specs, entries: named('specs', specs, words) }),
+  guarantees: (words) => ({
+    heading: words.guarantees,
+    entries: guarantees.map((level) => entryOf(level, words.guarantee(level, meaningOf(level)))),
+  }),
+  systems: (words) => ({
+    heading: words.systems,
+    entries: databases.map((database) => ({ name: database.name, lines: describeDatabase(database, words) })),
+  }),
+  maelstrom: (words) => ({
+    heading: words.maelstrom,
+    entries: [],
+    notes: [
+      `  --workload: ${namesOf(dialects).join(', ')}`,
+      `  --topology: ${topologies.join(', ')}`,
+      `  --challenge: ${namesOf(challenges).join(', ')}`,
+      `  --fail-if: ${metricNames.join(', ')}`,
+    ],
+  }),
+  networks: (words) => ({ heading: words.networks, entries: [], notes: [`  ${words.networkForms}`] }),
 };
 
+function allTopics(words: ListWords): Promise<readonly Topic[]> {
+  return Promise.all(Object.values(topics).map(async (topic) => topic(words)));
+}
+
 export async function wholeList(words: ListWords): Promise<string> {
-  const parts = await Promise.all(Object.values(topics).map(async (lines) => lines(words)));
-  return [...parts.flat(), words.programs, `  --submission DIR: ${words.submission}`, ''].join('\n');
+  const parts = (await allTopics(words)).flatMap(({ heading, entries, notes = [] }) => [
+    heading,
+    ...(entries.length === 0 ? notes : [`  ${namesOf(entries).join(', ')}`]),
+  ]);
+  const more = words.details(Object.keys(topics).join(', '));
+  return [...parts, words.programs, `  --submission DIR: ${words.submission}`, '', more].join('\n');
 }
 
 /** The description of a level, taken from the first checker that supports it. */
@@ -189,7 +225,7 @@ async function asJson(): Promise<unknown> {
 export function listCommand(): Command {
   return new Command('list')
     .description('List models, options, bugs, workloads, faults and guarantees')
-    .argument('[name]', `show only this model or database, or: ${Object.keys(topics).join(', ')}`)
+    .argument('[name]', `show the details of this name, or of: ${Object.keys(topics).join(', ')}`)
     .addOption(flag('json'))
     .action(async (name: string | undefined, _: unknown, command: Command) => {
       // In `jepsen list`, the parent parses the flag before this command sees it.

@@ -9,7 +9,7 @@ interface ListedUnit {
   readonly folder: string;
 }
 
-const words: ByLanguage<{ readonly heading: string; readonly folder: string }> = {
+export const unitWords: ByLanguage<{ readonly heading: string; readonly folder: string }> = {
   en: {
     heading: 'units to teach (grade init --rubric, grade --rubric)',
     folder: 'their files, with the solutions',
@@ -27,11 +27,9 @@ export function listedUnits(language: Language): readonly ListedUnit[] {
   });
 }
 
-export function unitLines(language: Language): readonly string[] {
+export function unitNotes(language: Language): readonly string[] {
   return [
-    words[language].heading,
-    ...listedUnits(language).map(({ name, title }) => `  ${name}: ${title}`),
     `  course: ${Object.values(courseUnits).join(' + ')}`,
-    `  ${words[language].folder}: ${builtInUnitFolder('')}`,
+    `  ${unitWords[language].folder}: ${builtInUnitFolder('')}`,
   ];
 }

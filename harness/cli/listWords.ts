@@ -21,7 +21,9 @@ const english = {
   faults: 'faults',
   unlessUnclaimed:
     'except any that the system does not claim to survive; in situations, a model also gets disk, slow, flaky',
-  tests: 'directed tests (--test), and the mistake in a program that each one catches',
+  tests: 'directed tests (--test)',
+  looksFor: 'looks for a program that',
+  details: (topics: string): string => `npm run list -- NAME  # the details of a name, or of: ${topics}`,
   specs: 'sequential specs (check --spec)',
   guarantees: 'guarantees (--guarantee)',
   systems: 'real databases (--system; harness/docs/databases.md)',
@@ -55,7 +57,9 @@ export const listWords: ByLanguage<ListWords> = {
     faults: 'fallos',
     unlessUnclaimed:
       'salvo los que el sistema no promete tolerar; en las situaciones, un modelo también recibe disk, slow, flaky',
-    tests: 'pruebas dirigidas (--test), y el error que cada una detecta en un programa',
+    tests: 'pruebas dirigidas (--test)',
+    looksFor: 'busca un programa que',
+    details: (topics) => `npm run list -- NOMBRE  # los detalles de un nombre, o de: ${topics}`,
     specs: 'especificaciones secuenciales (check --spec)',
     guarantees: 'garantías (--guarantee)',
     systems: 'bases de datos reales (--system; harness/docs/databases.md)',

@@ -30,6 +30,7 @@ import { lostWritesText } from '../../reports/data/lostWrites.ts';
 import { unjudgedReadsNote, unreadNote } from '../../reports/data/unjudged.ts';
 import { failoverLines } from '../../reports/data/failover.ts';
 import { needsOtherObjects, withoutUntestedWarnings } from '../results/untested.ts';
+import { withoutWarnings } from '../results/withoutWarnings.ts';
 import { behaviourLines } from './behaviourLines.ts';
 import { summaryWords } from './summaryWords.ts';
 import { commandLine } from './words.ts';
@@ -44,7 +45,11 @@ export function summary(
   language: Language = 'en',
   situation?: Row,
 ): string {
-  const told = given.valid === false ? given : withoutUntestedWarnings(given);
+  // The report has the warnings about a claim that the user has replaced with --guarantee.
+  const told =
+    given.valid === false
+      ? withoutWarnings(given, ['claim-excused', 'claim-not-checked'])
+      : withoutWarnings(withoutUntestedWarnings(given), ['claim-excused']);
   const shown = explanation?.invariant === undefined ? told : withoutInvariantWarning(told);
   const results = withRoleNames(localized(shown, language), given);
   const lines = [
@@ -60,7 +65,8 @@ export function summary(
   return `${marked(results.valid, legible(headline(results, explanation, language)))}\n${legible(lines.join('\n'))}`;
 }
 
-function headline(results: Results, explanation: Explanation | undefined, language: Language): string {
+/** The results must have been translated. */
+export function headline(results: Results, explanation: Explanation | undefined, language: Language): string {
   const sentences = languages[language];
   const { valid, internalFailure, gaps = [] } = results;
   if (valid === true) return passHeadline(results, language);
@@ -150,18 +156,14 @@ function measurementLines(results: Results, language: Language): string[] {
 /** The report names the situations and the invariants. */
 function testedLine(results: Results, language: Language): string {
   const words = summaryWords[language];
-  const { valid, workload, situations = {}, invariants = [], checkers } = results;
+  const { valid, workload, situations = {}, invariants = [] } = results;
   const arisen = Object.values(situations).filter(({ arose }) => arose > 0).length;
-  // Several checks may have read the same refusals.
-  const held = Object.values(checkers).filter((verdict) => verdict.valid === true);
-  const refusals = Math.max(0, ...held.map(({ stats }) => stats['refusals'] ?? 0));
   const parts = [
     words.subject(systemName(results), workload),
     ...(arisen > 0 ? [words.situations(arisen)] : []),
     ...(valid === true && invariants.length > 0
       ? [words.invariants(invariants.length, invariantName(invariants[0]!, language))]
       : []),
-    ...(refusals > 0 ? [words.refusals(refusals)] : []),
   ];
   return `  ${words.tested}: ${parts.join('; ')}`;
 }

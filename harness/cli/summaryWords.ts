@@ -13,7 +13,6 @@ const english = {
   situations: (arisen: number): string => `${plural(arisen, 'kind')} of situation`,
   invariants: (checked: number, example: string): string =>
     `${plural(checked, 'rule')} on the nodes' state, such as “${example}”`,
-  refusals: (checked: number): string => `whether ${plural(checked, 'refusal')} had a reason`,
   meanings: {
     refused: 'the answer was no, as when a cas finds another value',
     fail: 'an error, without effect',
@@ -60,7 +59,6 @@ export const summaryWords: ByLanguage<typeof english> = {
     situations: (arisen) => `${pluralEs(arisen, 'tipo')} de situación`,
     invariants: (checked, example) =>
       `${pluralEs(checked, 'regla')} sobre el estado de los nodos, como «${example}»`,
-    refusals: (checked) => `si había motivo para ${pluralEs(checked, 'rechazo')}`,
     meanings: {
       refused: 'la respuesta fue que no, como cuando un cas encuentra otro valor',
       fail: 'un error, sin efecto',

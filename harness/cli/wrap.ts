@@ -49,6 +49,13 @@ function wrapLine(line: string, columns: number): readonly string[] {
   const start = line.search(commandStart);
   if (start < 0) return fill(line.match(proseWord) ?? [], indent, columns);
   const [before, command] = [line.slice(0, start), line.slice(start)];
+  const [, bare, comment] = /^(.*\S) {2,}(# .*)$/.exec(command) ?? [];
+  // A shell would run the second line of a comment.
+  if (comment !== undefined && before.trim() === '')
+    return [
+      ...fill((before + comment).match(proseWord)!, `${before}# `, columns),
+      ...commandLines(before, bare!, columns),
+    ];
   if (!before.endsWith(': ')) return commandLines(before, command, columns);
   return [...fill(before.match(proseWord) ?? [], indent, columns), ...commandLines(indent, command, columns)];
 }

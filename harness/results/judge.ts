@@ -25,6 +25,7 @@ import { withFailure, withoutRestartWarnings, withWarnings } from './internalFai
 import { withMaelstromRules } from './maelstrom/rules.ts';
 import { withLoadWarning } from './traffic.ts';
 import { syncWarnings } from './untested.ts';
+import { withoutWarnings } from './withoutWarnings.ts';
 
 /** The parts of a plan that say what a run has to show. */
 export interface JudgedPlan extends Pick<
@@ -69,11 +70,10 @@ function judgeRecord(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort):
   return { results: withWarnings(observed, observed.valid === true ? syncWarnings(plan) : []), outcome };
 }
 
-/** After a violation, it does not matter that a stall could have passed. */
+/** After a violation, it does not matter that a stall could have passed, or that a fault was not needed. */
 function withoutDoubtOfPass(results: Results): Results {
-  const doubt = results.coded?.find(({ code }) => code === 'progress-not-demanded');
-  if (results.valid !== false || doubt === undefined) return results;
-  return withCoded({ ...results, warnings: results.warnings.filter((warning) => warning !== doubt.text) });
+  if (results.valid !== false) return results;
+  return withCoded(withoutWarnings(results, ['progress-not-demanded', 'fault-never-injected']));
 }
 
 /** Adds what the history does not show. */

@@ -9,6 +9,7 @@ import { possibleAmong, usualFaults } from '../faults/index.ts';
 import { witnessesOfFault, tookEffect } from './evidence/faults.ts';
 import { leftOutFaults } from './evidence/links.ts';
 import type { RunFacts } from './evidence/scene.ts';
+import { withoutWarnings } from './withoutWarnings.ts';
 
 /** Each kind with the fault that tests it. A slow or lossy link does little that a partition does not. */
 const kindFaults = {
@@ -85,9 +86,11 @@ export function untestedFaults(names: readonly string[]): readonly Untested[] {
 export function withoutUntestedWarnings<Shown extends Pick<Results, 'warnings' | 'coded' | 'untested'>>(
   results: Shown,
 ): Shown {
-  const { coded = [], untested = [], warnings } = results;
-  const told = coded.filter(({ code }) => untested.some((one) => one.code === repeatedBy[code]));
-  return { ...results, warnings: warnings.filter((warning) => !told.some(({ text }) => text === warning)) };
+  const { untested = [] } = results;
+  const told = Object.keys(repeatedBy).filter((code) =>
+    untested.some((one) => one.code === repeatedBy[code]),
+  );
+  return withoutWarnings(results, told);
 }
 
 /** The faults that the system claims to survive and that could reach it, but of whose kind none took effect. */

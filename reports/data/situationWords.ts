@@ -43,7 +43,7 @@ const english = {
   notRecovered: 'writes had not resumed when the wait ended',
   noFault: 'no fault started',
   missed: 'Ordeal could not bring it about',
-  cutShort: 'time ran out',
+  cutShort: 'cut short',
 };
 
 export type StoryWords = typeof english;
@@ -82,6 +82,6 @@ export const storyWords: ByLanguage<StoryWords> = {
     notRecovered: 'las escrituras no se habían reanudado al acabar la espera',
     noFault: 'no empezó ningún fallo',
     missed: 'Ordeal no logró provocar la situación',
-    cutShort: 'se acabó el tiempo',
+    cutShort: 'sin terminar',
   },
 };

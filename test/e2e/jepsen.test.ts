@@ -66,9 +66,9 @@ describe('jepsen, end to end', () => {
     const args = ['--submission', inMemory, '--nodes', '1', '--test', 'all'];
     const { code, stdout } = await runCommand(['jepsen', ...args, '--out', folder()]);
     assert.equal(code, 1, stdout);
-    assert.match(stdout, /^✓ write-and-read \(1\/2\)$/m);
+    assert.match(stdout, /^✓ write-and-read passed$/m);
     assert.match(stdout, /^  repeat .* --test forgets-after-kill --nodes 1/m);
-    assert.match(stdout, /^✗ 1 of 2 tests passed; failed: forgets-after-kill$/m);
+    assert.match(stdout, /^✗ 1 of 2 tests failed$/m);
   });
 
   itLong('the append workload passes under the stop, slow and flaky faults', async () => {

@@ -46,7 +46,8 @@ describe('power loss on real processes', () => {
       stdout,
       /faults: disk \d+× \(power loss .*\)\n[^!]*not tested: .*\nrepeat .* --torn-writes /,
     );
-    assert.match(stderr, /start-disk .*\(tear\)/);
+    const { schedule } = JSON.parse(latest('config.json')) as RunConfig;
+    assert.ok(schedule.some(({ params }) => params['damage'] === 'tear'));
   });
 
   itLong("cannot pass a store whose file is outside the node's folder, and names that file", async () => {

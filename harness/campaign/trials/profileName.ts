@@ -1,6 +1,6 @@
 /** The value of `--profile`: a profile's name and a revision of the simulator, as in `rounds@2`. */
 import { UsageError } from '../../contract/exit.ts';
-import { message, type Phrase } from '../../contract/messages/index.ts';
+import { message } from '../../contract/messages/index.ts';
 import { firstRevision, newestRevision } from '../../contract/revisions.ts';
 
 /** Stands for the profile of a directed test, which brings its own faults. */
@@ -46,12 +46,6 @@ export function withNewestUnlessSeeded<Options extends SeededProfile>(options: O
   const { profile, seed } = options;
   if (seed !== undefined || !lacksRevision(profile)) return options;
   return { ...options, profile: formatProfile(profile, newestRevision) };
-}
-
-/** Mentions the newest revision if a seed keeps the profile at the first, and the user did not ask for that one. */
-export function revisionNotes({ profile, seed }: SeededProfile): readonly Phrase[] {
-  if (seed === undefined || !lacksRevision(profile)) return [];
-  return [message('newer-revision', { profile, first: firstRevision, newest: newestRevision })];
 }
 
 function lacksRevision(profile: string | undefined): profile is string {

@@ -19,8 +19,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'what the system claims': 'la que promete el sistema',
   'links; netns for databases': 'links; netns para bases de datos',
   '{}; 1 with --test': '{}; 1 con --test',
-  "those that the system claims to survive of {}; in a reference model's situations, of {}":
-    'los que el sistema promete tolerar de {}; en las situaciones de un modelo de referencia, de {}',
+  '{}, if the system claims to survive them. From {} s on, built-in models add {}':
+    '{}, si el sistema promete tolerarlos. A partir de {} s, los modelos incluidos añaden {}',
   'only if needed': 'solo si hace falta',
   '{}; {} for your Python or compiled servers, and defineReplicas':
     '{}; {} para tus servidores en Python o compilados, y para defineReplicas',
@@ -300,7 +300,7 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'imprime todas las ejecuciones en JSON, empezando por la más reciente',
   'List models, options, bugs, workloads, faults and guarantees':
     'Enumera modelos, opciones, errores, cargas de trabajo, fallos y garantías',
-  'show only this model or database, or: {}': 'muestra solo este modelo o esta base de datos, o bien: {}',
+  'show the details of this name, or of: {}': 'muestra los detalles de este nombre, o de: {}',
   'Check which features this machine supports': 'Comprueba qué funciones admite esta máquina',
   "Undo any fault that remains on a test's hosts": 'Deshace los fallos que queden en los hosts de una prueba',
   'a test with hosts': 'una prueba con hosts',

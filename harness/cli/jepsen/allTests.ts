@@ -1,20 +1,19 @@
-/** `ordeal jepsen --test all`: runs every applicable directed test. A test that passes prints a single line. */
+/** `ordeal jepsen --test all`: runs every applicable directed test. */
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
-import { jsonLine, legible } from '../../../reports/data/text.ts';
+import { jsonLine } from '../../../reports/data/text.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import type { Checked, RunSettings } from '../../contract/runOptions.ts';
-import type { Validity } from '../../contract/verdict.ts';
 import { applicableTests } from '../../engine/applicableTests.ts';
 import { settingsOf } from '../../engine/options.ts';
 import { runRepeatedly } from '../../engine/runTest.ts';
 import { effectiveSettings } from '../../engine/userSettings.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
-import { marked } from '../summary.ts';
+import { headline } from '../summary.ts';
 import { print, printNote } from '../terminal.ts';
+import { TestVerdicts, type EndedTest } from '../testVerdicts.ts';
 import { rejectUntested, verdictText } from './output.ts';
-import { testsVerdict } from './testsVerdict.ts';
 import { jepsenWords } from './words.ts';
 
 export async function runAllTests(
@@ -24,11 +23,11 @@ export async function runAllTests(
   // Checked once: a planted bug need not be able to act in every test.
   const settings = effectiveSettings(settingsOf(given));
   const tests = await applicableTests(settings);
-  const verdicts = new Map<string, Validity>();
+  const verdicts = new TestVerdicts(language);
   const suites: Suite[] = [];
   const stop = stopOnSignals(() => printNote(jepsenWords[language].stopping));
   try {
-    for (const [at, test] of tests.entries()) {
+    for (const test of tests) {
       const startedMs = performance.now();
       const runs: Checked[] = [];
       const result = await runRepeatedly(
@@ -46,23 +45,29 @@ export async function runAllTests(
       suites.push({ ...suiteOfRun(result, seconds, checked.explanation, language), name: test });
       if (json === true) process.stdout.write(jsonLine({ test, ...result }));
       rejectUntested(result, language);
-      verdicts.set(test, result.valid);
-      if (json !== true) print(testText(`${test} (${at + 1}/${tests.length})`, checked, language));
+      const text = verdicts.add(endedTest(test, checked, language));
+      if (json !== true) print(text);
     }
   } finally {
     stop.release();
     reportTo(reporter, 'ordeal', suites);
   }
-  const { valid, text, exitCode } = testsVerdict(verdicts, tests.length, language);
-  if (json !== true) print(`\n${marked(valid, text)}`);
+  const { text, exitCode } = verdicts.overall(tests.length);
+  if (json !== true) print(text);
   process.exitCode = exitCode;
 }
 
-function testText(title: string, checked: Checked, language: Language): string {
-  const { valid, warnings } = localized(checked.result, language);
+function endedTest(name: string, checked: Checked, language: Language): EndedTest {
+  const results = localized(checked.result, language);
+  const { valid, warnings, repro } = results;
+  const reason = headline(results, checked.explanation, language);
+  const below = verdictText(checked, language)
+    .split('\n')
+    .slice(1)
+    .filter((line) => line !== '');
   const details =
     valid === true
-      ? warnings.map((warning) => `! ${legible(warning)}`)
-      : verdictText(checked, language).split('\n');
-  return [marked(valid, title), ...details.map((line) => `  ${line}`.trimEnd())].join('\n');
+      ? warnings.map((warning) => `! ${warning}`)
+      : [reason, ...below.map((line) => line.replace(/^ {2}/, ''))];
+  return { name, valid, details, reason, command: repro };
 }

@@ -1,4 +1,4 @@
-/** Tells a nemesis event in the progress of a run. A fault's line ends with its name in the history, by which it can be found there. */
+/** Tells a nemesis event in the progress of a run. */
 import { listed } from '../../../reports/data/format.ts';
 import { situationTitle } from '../../../reports/data/situations.ts';
 import { nodeFaultStory, type StoryContext } from '../../../reports/data/situationStory.ts';
@@ -13,7 +13,6 @@ import type { ByLanguage } from '../../contract/language.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import { situationEvents } from '../../contract/situation.ts';
-import { aimInWords, describeFault } from '../../faults/faultReports.ts';
 
 const english = {
   began: (fault: string): string => `the fault “${fault}” began`,
@@ -48,7 +47,8 @@ const texts: ByLanguage<typeof english> = {
 
 const lengthMax = 200;
 
-export function eventLine(op: Op, context: StoryContext): string {
+/** Undefined for an event that only the checkers and the report need. */
+export function eventLine(op: Op, context: StoryContext): string | undefined {
   const { language } = context;
   const fields = fieldsOf(op.value);
   if (op.f === breakpointEvent)
@@ -57,19 +57,22 @@ export function eventLine(op: Op, context: StoryContext): string {
   if (title !== undefined) return `» ${title}`;
   const { error, why = error } = fields;
   const reason = typeof why === 'string' ? `: ${phraseIn(storedPhrase(why), language)}` : '';
-  return visible(`${whatHappened(op, context)}${reason}`, lengthMax);
+  const failed = typeof error === 'string' ? stepWords[language].event(op.f) : undefined;
+  const what = whatHappened(op, context) ?? failed;
+  return what === undefined ? undefined : visible(`${what}${reason}`, lengthMax);
 }
 
-function whatHappened(op: Op, context: StoryContext): string {
+function whatHappened(op: Op, context: StoryContext): string | undefined {
   const { language } = context;
   const words = texts[language];
-  const fields = fieldsOf(op.value);
   const event = decodeFaultEvent(op);
+  const { nodes } = fieldsOf(op.value);
+  const where = Array.isArray(nodes) && nodes.length > 0 ? ` (${nodes.join(', ')})` : '';
   switch (event.kind) {
     case 'start':
-      return `${nodeFaultStory(op, context) ?? words.began(event.fault)} [${describeFault(op.f, fields)}]`;
+      return nodeFaultStory(op, context) ?? words.began(event.fault) + where;
     case 'stop':
-      return `${words.ended(event.fault)} [${describeFault(op.f, fields)}]`;
+      return words.ended(event.fault) + where;
     case 'unavailable':
       return words.skipped(event.fault);
     case 'heal':
@@ -84,9 +87,7 @@ function whatHappened(op: Op, context: StoryContext): string {
       return words.silent(listed(event.nodes, language));
     case 'recovery-write':
       return event.ok ? words.recovered : words.notRecovered(event.node);
-    default: {
-      const node = typeof fields['node'] === 'string' ? [fields['node']] : [];
-      return [stepWords[language].event(op.f), ...aimInWords(fields), ...node].join(' ');
-    }
+    default:
+      return undefined;
   }
 }

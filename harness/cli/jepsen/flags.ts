@@ -2,6 +2,7 @@
 import { Option, type Command } from 'commander';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { faultsDefault, usualFaults } from '../../faults/index.ts';
+import { situationSecondsMin } from '../../faults/situationEntries.ts';
 import { runDefaults } from '../../results/repro.ts';
 import {
   addMaelstromAliases,
@@ -20,13 +21,14 @@ const otherFlags = new Set(['json', 'reporter', 'language', 'repeat']);
 
 export function addRunFlags(command: Command): Command {
   const { concurrency, rate, timeLimitSeconds } = runDefaults;
+  const addedFaults = usualFaults(true).filter((fault) => !faultsDefault.includes(fault));
   addFlags(command, {
     [commonFlags]: [
       ...modelFlags(),
       flag('system'),
       flag('test'),
       flag('faults', {
-        byDefault: `those that the system claims to survive of ${faultsDefault.join()}; in a reference model's situations, of ${usualFaults(true).join()}`,
+        byDefault: `${faultsDefault.join()}, if the system claims to survive them. From ${situationSecondsMin} s on, built-in models add ${addedFaults.join()}`,
       }),
       flag('time-limit', { byDefault: `${timeLimitSeconds}s` }),
       flag('seed'),

@@ -5,7 +5,7 @@ import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
-import type { Checked, RunProgress, RunResult, RunSettings } from '../../contract/runOptions.ts';
+import type { RunProgress, RunResult, RunSettings } from '../../contract/runOptions.ts';
 import { runTestWith } from '../../engine/runTest.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { doctorCommand } from '../doctor.ts';
@@ -70,7 +70,8 @@ async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Pro
     if (progress.kind !== 'checked') return;
     live?.stop();
     ({ interrupted, result } = progress);
-    if (flags.json !== true) printSummary(progress, language);
+    if (flags.json !== true && result.problem === undefined)
+      print(verdictText(progress, language, settings.test));
     suites.push(suiteOfRun(result, (performance.now() - startedMs) / 1000, progress.explanation, language));
     startedMs = performance.now();
   };
@@ -79,7 +80,7 @@ async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Pro
     result = await runTestWith({ ...settings, signal: stop.signal, onProgress }, { suggestsSim: true });
     rejectUntested(result, language);
     const search = searchText(result, language);
-    if (search !== undefined && flags.json !== true) print(search);
+    if (search !== undefined && flags.json !== true && !interrupted) print(search);
     if (repeat > 1 && flags.json !== true && !interrupted) print(tally(result, suites.length, language));
     process.exitCode = interrupted ? exitCodes.interrupted : exitCodeOf(result);
   } finally {
@@ -89,10 +90,6 @@ async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Pro
     if (result !== undefined && flags.json === true) process.stdout.write(jsonLine(result));
     if (result !== undefined) reportTo(flags.reporter, 'ordeal', suites);
   }
-}
-
-function printSummary(checked: Checked, language: Language): void {
-  if (checked.result.problem === undefined) print(verdictText(checked, language));
 }
 
 /** The last line of `--seeds`. */

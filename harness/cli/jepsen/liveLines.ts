@@ -22,7 +22,7 @@ export interface Rates {
 
 export interface LiveState {
   readonly config: Pick<RunConfig, 'model' | 'workload' | 'nodes' | 'seed' | 'timeLimitSeconds'> &
-    Partial<Pick<RunConfig, 'schedule'>>;
+    Partial<Pick<RunConfig, 'schedule' | 'failover'>>;
   readonly view: RunView;
   readonly rates: Rates;
   readonly language: Language;
@@ -74,7 +74,7 @@ export function progressText({ view, rates, language }: LiveState): string {
   const faults = activeFaults.map(({ description }) => visible(description, 80));
   const active = faults.length === 0 ? '' : `; ${words.active(faults)}`;
   return (
-    `${words.phaseName(view.phase)}: ${count(operations.ok)} ok (${count(rates.ok)}/s), ${count(operations.fail)} ${columns.fail}, ` +
+    `${words.operations}: ${count(operations.ok)} ok (${count(rates.ok)}/s), ${count(operations.fail)} ${columns.fail}, ` +
     `${count(operations.info)} ${columns.info}${latency}${active}`
   );
 }
@@ -113,11 +113,15 @@ function progressLine({ config, view, language }: LiveState, columns: number): L
   const done = Math.round(size * Math.min(1, view.elapsedMs / Math.max(1, limitMs)));
   const hasAbsences = view.phase === 'faults' && config.schedule?.some(isOfAbsences) === true;
   const after = hasAbsences ? words.takingEachNode : words.limitReached;
-  const left = view.remainingMs > 0 ? words.left(seconds(view.remainingMs)) : after;
+  const elapsed = seconds(view.elapsedMs);
+  const time =
+    view.remainingMs > 0
+      ? `${words.elapsed(elapsed, config.timeLimitSeconds)}, ${words.left(seconds(view.remainingMs))}`
+      : `${elapsed}, ${after}`;
   return [
     { text: '━'.repeat(done), style: 'green' },
     { text: '─'.repeat(size - done), style: 'dim' },
-    { text: ` ${words.elapsed(seconds(view.elapsedMs), config.timeLimitSeconds)}, ${left}` },
+    { text: ` ${time}` },
   ];
 }
 
@@ -154,8 +158,9 @@ function clusterLine({ config, view, language }: LiveState): Line {
     text: `${leaderText(view, language)}  `,
     ...(view.leader === null && { style: 'yellow' as const }),
   };
+  const hasLeaders = view.leader !== null || config.failover !== undefined;
   return [
-    ...(config.nodes > 1 ? [leader] : []),
+    ...(config.nodes > 1 && hasLeaders ? [leader] : []),
     { text: `${summaryWords[language].faults}: ` },
     faults.length === 0
       ? { text: words.noneActive, style: 'dim' }

@@ -5,11 +5,9 @@
  * view stops silently and the run continues.
  */
 import { styleText } from 'node:util';
-import { searchEvents } from '../../checkers/promises/record.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent, type FaultEvent } from '../../contract/faultEvent.ts';
-import { functionEvents } from '../../contract/functionEvents.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import type { Phase, RunView } from '../../contract/runView.ts';
@@ -135,7 +133,8 @@ export class LiveView {
     else if (event.kind === 'absence') this.tell(op.timeNs / 1e6, absenceText(event, this.language));
     else if (this.isShown(op)) {
       const context = { nodes: this.config.nodes, language: this.language };
-      this.event(op.timeNs / 1e6, eventLine(localized(op, this.language), context));
+      const line = eventLine(localized(op, this.language), context);
+      if (line !== undefined) this.event(op.timeNs / 1e6, line);
     }
   }
 
@@ -159,10 +158,6 @@ export class LiveView {
   }
 
   private isShown(op: Op): boolean {
-    if (Object.values<string>(searchEvents).includes(op.f)) return false;
-    // The summary gives the counts of writes, and the situations that arose.
-    if (op.f === 'disk-writes' || op.f === situationEvents.arose) return false;
-    if (op.f === functionEvents.sleep || op.f === functionEvents.end) return false;
     if (op.f === situationEvents.tried) return this.isTerminal;
     const event = decodeFaultEvent(op);
     if (event.problems.length > 0 || !this.hasSituations) return true;

@@ -8,12 +8,24 @@ import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
 import { runPaths } from '../../store/runFolder.ts';
-import { summary } from '../summary.ts';
-import { commandLine, reportLine } from '../words.ts';
+import { marked, summary } from '../summary.ts';
+import { commandLine, reportLine, sharedWords } from '../words.ts';
 
-/** Several lines, without a final newline. */
-export function verdictText({ result, explanation, situation }: Checked, language: Language): string {
-  return [summary(result, explanation, language, situation), ...reportLines(result, language)].join('\n');
+/** Several lines, without a final newline. `test` is the directed test, if one was run. */
+export function verdictText(checked: Checked, language: Language, test?: string): string {
+  const { result, explanation, situation, interrupted } = checked;
+  const words = sharedWords[language];
+  const [first = '', ...details] = summary(result, explanation, language, situation).split('\n');
+  const report = reportLines(result, language);
+  if (interrupted && result.valid !== false) {
+    // All that such a run lacks is explained by its early end.
+    const { ok, fail, info } = result.operations;
+    return [marked('unknown', words.stoppedAfter(words.operations(ok + fail + info))), ...report].join('\n');
+  }
+  const isPassedTest = test !== undefined && result.valid === true;
+  return [isPassedTest ? marked(true, legible(words.testPassed(test))) : first, ...details, ...report].join(
+    '\n',
+  );
 }
 
 /** Two lines that lead to the simulator. Undefined if it does not take the system. */

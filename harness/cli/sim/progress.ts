@@ -1,16 +1,19 @@
 /** The progress of a campaign on stderr: one repainted line on a terminal, otherwise a line every ten seconds. */
 import { legible } from '../../../reports/data/text.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized, phraseIn, phraseOf } from '../../contract/messages/index.ts';
+import { localized, phraseIn } from '../../contract/messages/index.ts';
 import type { SimOptions, SimProgress } from '../../campaign/simulate.ts';
 import type { SimFailure, SimTraffic } from '../../campaign/result.ts';
-import { commandIn } from '../../text/commandIn.ts';
+import { parseProfile } from '../../campaign/trials/profileName.ts';
 import { spelled } from '../spelling.ts';
 import { canRepaint, printNote, showStatus } from '../terminal.ts';
 import { warningLine } from '../words.ts';
-import { kindText } from './summary.ts';
+import { failureLine } from './summary.ts';
 import { measuredLines } from './traffic.ts';
 import { simWords } from './words.ts';
+
+/** A campaign that goes on for longer names its first failure at once, since it may be killed before its summary. */
+const longCampaignMs = 30_000;
 
 export function progressPrinter(
   options: SimOptions,
@@ -25,31 +28,16 @@ export function progressPrinter(
   | 'onShrink'
   | 'onRetry'
   | 'onWarning'
-  | 'onNote'
 > {
   const words = simWords[language].progress;
   return {
     ...seedsPrinter(options, language),
-    onFirstFailure: (failure) => printNote(firstFailureLines(failure, language).map(legible).join('\n')),
     onTraffic: (traffic) => printNote(earlyTrafficLines(traffic, language).map(legible).join('\n')),
     onTestProgress: (done, count) => showStatus(`${done}/${count} ${words.tests}`),
     onShrink: (seed) => showProgress(words.shrinking(seed)),
     onRetry: () => showProgress(words.retrying),
     onWarning: (warning) => printNote(warningLine(legible(phraseIn(warning, language)), language)),
-    onNote: (note) => printNote(legible(phraseIn(note, language))),
   };
-}
-
-/** The summary has the whole explanation. */
-function firstFailureLines(failure: SimFailure, language: Language): readonly string[] {
-  const { seed, test, kind, explanation, repro } = failure;
-  const words = simWords[language].progress;
-  const [headline = ''] = phraseIn(phraseOf(failure, explanation), language).split('\n');
-  return [
-    `${test === undefined ? words.firstFailure(seed) : words.firstFailedTest(test)}: ${kindText(kind!, language)}`,
-    `  ${headline}`,
-    `  ${commandIn(spelled(repro), language)}`,
-  ];
 }
 
 function earlyTrafficLines(traffic: SimTraffic, language: Language): readonly string[] {
@@ -59,10 +47,11 @@ function earlyTrafficLines(traffic: SimTraffic, language: Language): readonly st
 function seedsPrinter(
   { bug }: SimOptions,
   language: Language,
-): Pick<SimOptions, 'onProgress' | 'onSlowSeed'> {
+): Pick<SimOptions, 'onProgress' | 'onSlowSeed' | 'onFirstFailure'> {
   const { progress: words, seed, speed } = simWords[language];
   let printedMs = 0;
   let counts = '';
+  let untold: SimFailure | undefined;
   const showIfDue = (line: string): void => {
     if (performance.now() - printedMs < (canRepaint() ? 100 : 10_000)) return;
     printedMs = performance.now();
@@ -81,10 +70,16 @@ function seedsPrinter(
       elapsedMs,
     } = progress;
     counts = words.done(budget === undefined ? `${done}/${count}` : `${done}`, failures);
+    if (untold !== undefined && elapsedMs > longCampaignMs) {
+      const failure = localized({ ...untold, repro: spelled(untold.repro) }, language);
+      printNote(legible(failureLine(failure, language)));
+      untold = undefined;
+    }
     if (done === 0) {
       const numbered = count === 1 ? seed(first) : words.range(first, first + count - 1);
       const range = budget === undefined ? numbered : words.during(first, budget);
-      const profiles = profile === undefined ? words.allProfiles : `${words.profile} ${profile}`;
+      const profiles =
+        profile === undefined ? words.allProfiles : `${words.profile} ${parseProfile(profile).name}`;
       const details = [
         range,
         profiles,
@@ -100,7 +95,11 @@ function seedsPrinter(
       showIfDue(`${counts}, ${speed(perMinute)}, ${words.left(leftSeconds)}`);
     }
   };
-  return { onProgress, onSlowSeed: (status) => showIfDue(`${counts}; ${phraseIn(status, language)}`) };
+  return {
+    onProgress,
+    onFirstFailure: (failure) => (untold = failure),
+    onSlowSeed: (status) => showIfDue(`${counts}; ${phraseIn(status, language)}`),
+  };
 }
 
 function showProgress(line: string): void {

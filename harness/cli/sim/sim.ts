@@ -3,7 +3,7 @@ import { Command, Option } from 'commander';
 import { message } from '../../contract/messages/index.ts';
 import { whyNoOfflineSandbox } from '../../runtime/netns/machine.ts';
 import { namesOf } from '../../text/choice.ts';
-import { exitCodes, UsageError } from '../../contract/exit.ts';
+import { UsageError } from '../../contract/exit.ts';
 import { simDefaults, simSecondsMax } from '../../campaign/campaign.ts';
 import { isFolderOfRuns } from '../../campaign/replay/storedFailures.ts';
 import { mergeShards, readShard } from '../../campaign/shards.ts';
@@ -171,8 +171,8 @@ async function simulateCampaign(_path: unknown, given: Flags, command: Command):
   if (flags.test !== undefined) return printTests(running, output).finally(release);
   if (flags.replay !== undefined && isFolderOfRuns(flags.replay))
     return printSuite(flags.replay, running, output).finally(release);
-  printCampaign(await simulate(running).finally(release), output);
-  if (signal.aborted) process.exitCode = exitCodes.interrupted;
+  const result = await simulate(running).finally(release);
+  printCampaign(result, output, signal.aborted);
 }
 
 function mergeCommand(): Command {

@@ -3,12 +3,11 @@ import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import { testedLevels } from '../../../reports/data/claim.ts';
 import { invariantName } from '../../../reports/story/invariantNames.ts';
 import { headlineNames } from '../../../reports/story/pass.ts';
-import { legible } from '../../../reports/data/text.ts';
+import { legible, truncated } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import { guarantees } from '../../contract/guarantee.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
-import { stallKind } from '../../contract/results.ts';
 import { shownOfEachKind, type RunOrigin } from '../../campaign/kinds.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import {
@@ -20,6 +19,7 @@ import {
 } from '../../campaign/result.ts';
 import type { Account } from '../../campaign/trials/account.ts';
 import { withoutUntestedWarnings } from '../../results/untested.ts';
+import { withoutWarnings } from '../../results/withoutWarnings.ts';
 import { strongest } from '../../verdict/levels.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
@@ -27,9 +27,9 @@ import { failoverLines } from '../../../reports/data/failover.ts';
 import { exitCodeOf } from '../exitCode.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
-import { explanationLines, heldLine, marked } from '../summary.ts';
+import { explanationLines, heldLine, marked, paragraph } from '../summary.ts';
 import { print } from '../terminal.ts';
-import { commandLine, eventsLine, reportLine, sharedWords, warningLine } from '../words.ts';
+import { commandLine, eventsLine, reportLine, sharedWords, warningLine, withCommand } from '../words.ts';
 import { unstyled } from '../wrap.ts';
 import { behavedLines, notInjectedLines, testedLines, untestedLines } from './account.ts';
 import { measuredLines } from './traffic.ts';
@@ -37,15 +37,32 @@ import { replayHeadline, triedLines } from './tried.ts';
 import { neverRanLines, sourceLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
 
+const crashLengthMax = 120;
+
 /** Also sets the exit code. */
-export function printCampaign(result: SimResult, { json, language, reporter }: OutputFlags): void {
-  const text = campaignSummary(withSpelling(result, spelled), language);
+export function printCampaign(
+  result: SimResult,
+  { json, language, reporter }: OutputFlags,
+  isStopped = false,
+): void {
+  const text = campaignSummary(withSpelling(result, spelled), language, isStopped);
   if (json) process.stdout.write(`${campaignJson(result)}\n`);
   else print(text);
   const code = exitCodeOf(result);
   const valid = code === exitCodes.threshold ? false : result.valid;
-  reportCases(reporter, [caseOfText('verdict', valid, secondsOf(result), unstyled(text))]);
-  process.exitCode = code;
+  const whole = [unstyled(text), ...seedCommandLines(result, language)].join('');
+  reportCases(reporter, [caseOfText('verdict', valid, secondsOf(result), whole)]);
+  process.exitCode = isStopped ? exitCodes.interrupted : code;
+}
+
+/** For CI, which may not keep the folder that `--replay` needs. */
+export function seedCommandLines(
+  { failures: [first], replay }: SimResult,
+  language: Language,
+): readonly string[] {
+  return first?.folder === undefined || replay
+    ? []
+    : [legible(commandLine('repeat', spelled(first.repro), language))];
 }
 
 export function reportCases(reporters: OutputFlags['reporter'], cases: readonly Case[]): void {
@@ -70,27 +87,35 @@ export function campaignFields(result: SimResult): object {
   };
 }
 
-/** The verdict, then the account of a pass, or else the first failures and the totals. */
-export function campaignSummary(given: SimResult, language: Language = 'en'): string {
-  const result = localized(withoutUntestedCaveats(given), language);
+/** The verdict, then the account of a pass, or else the first failure in full, a line for some others, and the totals. */
+export function campaignSummary(given: SimResult, language: Language = 'en', isStopped = false): string {
+  const result = localized(withoutIdleCaveats(given), language);
+  if (isStopped && result.valid !== false) return stoppedSummary(result, language);
   if (result.playground) return playgroundSummary(result, result.playground, language);
   const { account, failures, hash } = result;
   const details = account ? accountLines(result, account, language) : findingLines(result, language);
-  const stored = failures.flatMap((failure) => storedLines(failure, result, language));
   const measured = result.traffic ? measuredLines(result.traffic, failures, language) : [];
-  const lines = [...details, ...stored, ...measured, `hash ${hash}`, ''];
+  const lines = [...details, ...measured, `hash ${hash}`, ''];
+  const stopped = isStopped ? ` (${sharedWords[language].interrupted})` : '';
   // Explanations quote the program, which may print terminal escapes.
-  return `${headline(result, language)}\n${legible(lines.join('\n'))}`;
+  return `${headline(result, language)}${stopped}\n${legible(lines.join('\n'))}`;
 }
 
-function withoutUntestedCaveats(result: SimResult): SimResult {
-  const { caveats, coded = [], account } = result;
-  const { warnings } = withoutUntestedWarnings({
-    warnings: caveats,
-    coded,
-    untested: account?.untested ?? [],
-  });
-  return { ...result, caveats: warnings };
+/** Leaves out what the account says too. A few seeds with nothing to check are usual, and are only counted. */
+function withoutIdleCaveats(result: SimResult): SimResult {
+  const { caveats, coded = [], account, valid, seeds, vacuous } = result;
+  const shown = withoutUntestedWarnings({ warnings: caveats, coded, untested: account?.untested ?? [] });
+  const areFewVacuous = valid !== 'unknown' && 2 * vacuous < seeds;
+  return { ...result, caveats: withoutWarnings(shown, areFewVacuous ? ['seed-vacuous'] : []).warnings };
+}
+
+/** All that such a campaign lacks is explained by its early end. Says where it was, if a seed was slow. */
+function stoppedSummary({ seeds, covered, coded = [] }: SimResult, language: Language): string {
+  const words = simWords[language].campaign;
+  const slow = coded.filter(({ code }) => code === 'seed-interrupted').map((one) => phraseIn(one, language));
+  const range =
+    covered === undefined ? [] : [words.covered(covered.first, covered.first + covered.count - 1)];
+  return `${paragraph('unknown', sharedWords[language].stoppedAfter(words.seeds(seeds)), [...slow, ...range])}\n`;
 }
 
 function accountLines(result: SimResult, account: Account, language: Language): readonly string[] {
@@ -117,14 +142,17 @@ function findingLines(result: SimResult, language: Language): readonly string[] 
   ];
   return [
     ...(replay ? triedLines(replay, language).map((line) => `  ${line}`) : []),
+    ...failures.flatMap((failure) => storedLines(failure, result, language)),
     ...failureLines(result, language).map((line) => `  ${line}`),
     ...whyUnknown(result, language)
       .slice(valid === 'unknown' ? 1 : 0)
       .map((why) => `  ${why}`),
     ...heldLines(result, language),
     ...(failures.length === 0 ? notInjectedLines(notInjected, language) : []),
-    ...(replay ? [] : failoverLines(result, language)),
-    ...(result.invariants ? [`  ${sharedWords[language].invariants}: ${result.invariants.join(', ')}`] : []),
+    ...(replay || valid === false ? [] : failoverLines(result, language)),
+    ...(result.invariants && valid !== false
+      ? [`  ${sharedWords[language].invariants}: ${result.invariants.join(', ')}`]
+      : []),
     ...closingLines(result, language),
     ...(replay ? [] : [`  ${counts.join(', ')}`]),
   ];
@@ -158,10 +186,9 @@ function closingLines(
   return lines.map((line) => `  ${line}`);
 }
 
-/** By kind. */
-function failureLines(result: SimResult, language: Language): readonly string[] {
-  const words = simWords[language];
-  const { failures, kinds = [] } = result;
+/** By kind, apart from the failure that is stored. If none is, the first is told in full. */
+function failureLines({ failures, kinds = [] }: SimResult, language: Language): readonly string[] {
+  const stored = failures.find(({ folder }) => folder !== undefined);
   const shownEach = shownOfEachKind(kinds.length);
   return kinds.flatMap((group) => {
     const first = { ...group, seed: group.seeds[0]! };
@@ -169,15 +196,31 @@ function failureLines(result: SimResult, language: Language): readonly string[] 
     const same = failures.filter(({ kind, seed }) => kind === group.kind && seeds.has(seed));
     const shown = (same[0]?.repro === first.repro ? same : [first, ...same]).slice(0, shownEach);
     const more = group.seeds.length - shown.length;
-    return [
-      ...shown.flatMap((failure) => [
-        `${originText(failure, language)}: ${kindText(group.kind, language, group.isSeenByClients)}`,
-        ...briefLines(failure, result).map((line) => `  ${line}`),
-        `  ${commandIn(failure.repro, language)}`,
-      ]),
-      ...(more > 0 ? [words.campaign.more(more)] : []),
-    ];
+    const lines = shown.flatMap((failure, at) => {
+      const title = failureTitle(failure, language, group.isSeenByClients);
+      if (failure.repro === stored?.repro) return failure.kind === stored.kind ? [] : [title];
+      if (stored !== undefined || group !== kinds[0] || at > 0)
+        return [failureLine(failure, language, group.isSeenByClients)];
+      const details = [...failure.explanation.split('\n'), commandIn(failure.repro, language)];
+      return [title, ...details.map((line) => `  ${line}`)];
+    });
+    return more > 0 ? [...lines, simWords[language].campaign.more(more)] : lines;
   });
+}
+
+function failureTitle(failure: SimFailure, language: Language, isSeenByClients: boolean): string {
+  const kind = failure.kind!;
+  // Alone, the name of a guarantee or an invariant reads as if it had held.
+  const isRule = guarantees.some((level) => level === kind) || invariantName(kind, 'en') !== kind;
+  const what = isSeenByClients || isRule ? simWords[language].campaign.violates(kind) : kind;
+  return `${originText(failure, language)}: ${what}`;
+}
+
+/** With its command. Crashes differ only in their messages. */
+export function failureLine(failure: SimFailure, language: Language, isSeenByClients = false): string {
+  const { kind, explanation, repro } = failure;
+  const cause = kind === 'crash' ? `: ${truncated(explanation.split('\n')[0]!, crashLengthMax)}` : '';
+  return withCommand(failureTitle(failure, language, isSeenByClients) + cause, repro, language);
 }
 
 function originText({ seed, profile, test, otherSize }: RunOrigin, language: Language): string {
@@ -190,22 +233,10 @@ function originText({ seed, profile, test, otherSize }: RunOrigin, language: Lan
   return `${seedText(seed)} (${details.join(', ')})`;
 }
 
-/** What a directed test was written to catch. */
+/** What a directed test was written to catch, for a failure without an account. */
 export function mistakeLines(test: string | undefined, language: Language): readonly string[] {
   const mistake = test === undefined ? undefined : directedTestNamed(test)?.mistake;
   return mistake === undefined ? [] : [simWords[language].campaign.catches(phraseIn(mistake, language))];
-}
-
-/** Alone, the name of a guarantee or an invariant reads as if it had held. */
-export function kindText(kind: string, language: Language, isSeenByClients = false): string {
-  const isRule = guarantees.some((level) => level === kind) || invariantName(kind, 'en') !== kind;
-  return isSeenByClients || isRule ? simWords[language].campaign.violates(kind) : kind;
-}
-
-/** A stall lists every node, which is done once, for the run that is stored. */
-function briefLines({ kind, explanation }: SimFailure, { failures: [first] }: SimResult): readonly string[] {
-  const isShownBelow = kind === stallKind && first?.kind === stallKind && first.folder !== undefined;
-  return explanation.split('\n', isShownBelow ? 1 : undefined);
 }
 
 function playgroundSummary(
@@ -231,14 +262,12 @@ function playgroundSummary(
 
 function storedLines(failure: SimFailure, { replay }: SimResult, language: Language): readonly string[] {
   const words = simWords[language];
-  const { seed, test, folder, shrunk, unshrunk, explanation } = failure;
+  const { seed, test, folder, shrunk, unshrunk } = failure;
   const stored = shrunk ?? unshrunk;
   if (folder === undefined || stored === undefined) return [];
   const { diagnosis, repro } = stored;
   const rounds = shrunk?.roundSteps?.map((sentence, index) => `${index + 1}. ${sentence}`) ?? [];
-  const isShownAbove = stored.explanation === explanation && failure.kind !== stallKind;
-  const proof = isShownAbove ? [] : stored.explanation.split('\n');
-  const details = diagnosis === undefined ? proof : diagnosisLines(diagnosis);
+  const details = diagnosis === undefined ? stored.explanation.split('\n') : diagnosisLines(diagnosis);
   const ofSeed = shrunk ? words.stored.shrunk(seed) : words.stored.unshrunk(seed);
   const ofRun = test === undefined ? ofSeed : words.stored.test(test);
   return [

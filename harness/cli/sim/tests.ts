@@ -1,22 +1,29 @@
-/** `ordeal sim --test`: prints one line for a test that passes, and the findings of one that does not. */
+/** `ordeal sim --test`: prints each test's verdict as it ends. */
 import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { searchName } from '../../contract/statement.ts';
-import type { Validity } from '../../contract/verdict.ts';
+import type { SimFailure } from '../../campaign/result.ts';
 import type { SimOptions } from '../../campaign/simulate.ts';
 import { simulateTests, type TestResult } from '../../campaign/simulateTests.ts';
 import type { SelfCheck } from '../../grading/index.ts';
-import { runPaths } from '../../store/runFolder.ts';
-import { testsVerdict } from '../jepsen/testsVerdict.ts';
+import { replayLine, runPaths } from '../../store/runFolder.ts';
 import { type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
-import { marked, paragraph } from '../summary.ts';
 import { clearStatus, print, printNote } from '../terminal.ts';
+import { TestVerdicts, type EndedTest } from '../testVerdicts.ts';
 import { commandLine, reportLine, warningLine } from '../words.ts';
-import { campaignJson, diagnosisLines, mistakeLines, reportCases, secondsOf, whyUnknown } from './summary.ts';
+import {
+  campaignJson,
+  diagnosisLines,
+  mistakeLines,
+  reportCases,
+  secondsOf,
+  seedCommandLines,
+  whyUnknown,
+} from './summary.ts';
 import { sourceLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
 
@@ -27,27 +34,26 @@ export async function printTests(
   options: SimOptions,
   { json, language, reporter }: OutputFlags,
 ): Promise<void> {
-  const verdicts = new Map<string, Validity>();
+  const verdicts = new TestVerdicts(language);
   const cases: Case[] = [];
   // These are about the program and not about a test, so they are printed once, at the end.
   const general = new Set<string>();
-  const onResult = (result: TestResult, total: number, name: string): void => {
-    verdicts.set(name, result.valid);
+  const onResult = (result: TestResult, _count: number, name: string): void => {
     clearStatus();
-    const title = total === 1 ? name : `${name} (${verdicts.size}/${total})`;
-    const details = testLines(localized(result, language), language);
+    const ended = endedTest(name, localized(result, language), language);
     for (const caveat of result.coded ?? [])
       if (generalCaveats.has(caveat.code))
         general.add(warningLine(legible(phraseIn(caveat, language)), language));
-    const own = details.filter((line) => !general.has(line));
+    const text = verdicts.add({ ...ended, details: ended.details.filter((line) => !general.has(line)) });
     if (json) process.stdout.write(`${campaignJson(result)}\n`);
-    else print(paragraph(result.valid, title, own));
-    cases.push(caseOfText(name, result.valid, secondsOf(result), details.join('\n')));
+    else print(text);
+    const whole = [...ended.details, ...seedCommandLines(result, language)];
+    cases.push(caseOfText(name, result.valid, secondsOf(result), whole.join('\n')));
   };
   const { tests, notes } = await selfCheckFor(options);
   const count = await simulateTests(options, onResult, tests);
-  const { valid, text, exitCode } = testsVerdict(verdicts, count, language);
-  if (!json && count > 1) print(`\n${marked(valid, text)}`);
+  const { text, exitCode } = verdicts.overall(count);
+  if (!json && (count > 1 || exitCode === exitCodes.interrupted)) print(text);
   if (!json) for (const line of general) print(`  ${line}`);
   const show = json ? printNote : print;
   for (const note of notes) show(`  ${legible(phraseIn(note, language))}`);
@@ -64,12 +70,31 @@ async function selfCheckFor(options: SimOptions): Promise<SelfCheck> {
   return planSelfCheck({ ...options, submission });
 }
 
-function testLines(result: TestResult, language: Language): readonly string[] {
-  const words = simWords[language].campaign;
-  const { seeds, failures, caveats, test } = result;
+function endedTest(name: string, result: TestResult, language: Language): EndedTest {
+  const { valid, failures, caveats, firstUnknown, gaps, unknownRepro } = result;
   const [first] = failures;
-  if (first === undefined)
-    return [...whyUnknown(result, language), ...caveats.map((caveat) => warningLine(caveat, language))];
+  if (first === undefined) {
+    const details = [...whyUnknown(result, language), ...caveats.map((one) => warningLine(one, language))];
+    const reason = firstUnknown?.reason ?? gaps[0]?.text ?? '';
+    const command = firstUnknown?.folder === undefined ? unknownRepro : replayLine(firstUnknown.folder);
+    return { name, valid, details, reason, command: command && spelled(command) };
+  }
+  const stored = first.shrunk ?? first.unshrunk;
+  const command = spelled((stored ?? first).repro);
+  const reason = stored?.diagnosis?.headline ?? `${first.kind}: ${first.explanation}`;
+  const details = [
+    ...failureLines(first, result, language),
+    commandLine(stored ? 'replay' : 'repeat', command, language),
+  ];
+  return { name, valid, details, reason, command };
+}
+
+function failureLines(
+  first: SimFailure,
+  { seeds, failures, test }: TestResult,
+  language: Language,
+): readonly string[] {
+  const words = simWords[language].campaign;
   const { diagnosis, lines = [] } = first.shrunk ?? first.unshrunk ?? {};
   return [
     ...(diagnosis === undefined
@@ -78,6 +103,5 @@ function testLines(result: TestResult, language: Language): readonly string[] {
     ...sourceLines(lines, language),
     ...(seeds > 1 ? [words.failed(failures.length, seeds)] : []),
     ...(first.folder === undefined ? [] : [reportLine(runPaths(first.folder).report, language)]),
-    commandLine('repeat', spelled(first.repro), language),
   ];
 }

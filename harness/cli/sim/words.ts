@@ -15,8 +15,6 @@ const english = {
     tests: 'tests',
     done: (done: string, failures: number): string => `${done} seeds, ${plural(failures, 'failure')}`,
     left: (seconds: number): string => `${seconds} s left`,
-    firstFailure: (seed: number): string => `first failure, at seed ${seed}`,
-    firstFailedTest: (test: string): string => `first failure, in the directed test ${test}`,
     shrinking: (seed: number): string => `shrinking seed ${seed} (Ctrl-C skips this)`,
     retrying: 'the stored failure did not show; trying other timings (--exact skips this)',
   },
@@ -48,7 +46,8 @@ const english = {
     seeds: (count: number): string => plural(count, 'seed'),
     vacuous: (count: number): string => `${count} with nothing to check`,
     moves: (count: number): string => `${plural(count, 'move')} from the playground`,
-    catches: (mistake: string): string => `This test catches a program that ${mistake}.`,
+    catches: (mistake: string): string =>
+      `The test was written for a program that ${mistake}, but other mistakes can fail it too.`,
   },
   measured: {
     heading: (seed: number): string => `Seed ${seed}, with the load and network of a real run:`,
@@ -121,8 +120,6 @@ const spanish: typeof english = {
     tests: 'pruebas',
     done: (done, failures) => `${done} semillas, ${pluralEs(failures, 'fallida')}`,
     left: (seconds) => `quedan ${seconds} s`,
-    firstFailure: (seed) => `primer fallo, en la semilla ${seed}`,
-    firstFailedTest: (test) => `primer fallo, en la prueba dirigida ${test}`,
     shrinking: (seed) => `reduciendo la semilla ${seed} (Ctrl-C omite este paso)`,
     retrying: 'el fallo guardado no apareció; probando otros tiempos (--exact lo omite)',
   },
@@ -152,7 +149,8 @@ const spanish: typeof english = {
     seeds: (count) => pluralEs(count, 'semilla'),
     vacuous: (count) => `${count} sin nada que comprobar`,
     moves: (count) => `${pluralEs(count, 'acción', 'acciones')} del laboratorio`,
-    catches: (mistake) => `Esta prueba busca un programa que ${mistake}.`,
+    catches: (mistake) =>
+      `La prueba se escribió para un programa que ${mistake}, pero también puede fallar por otros errores.`,
   },
   measured: {
     heading: (seed) => `Semilla ${seed}, con la carga y la red de una ejecución real:`,

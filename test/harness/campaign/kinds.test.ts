@@ -54,7 +54,7 @@ describe('the kinds of failure in a campaign', () => {
   it('each show their first seed in the summary', () => {
     const lines = stripVTControlCharacters(campaignSummary(resultOf())).split('\n');
     assert.deepEqual(
-      lines.filter((line) => /^(✗| {2}seed| {2}…)/.test(line)),
+      lines.filter((line) => /^(✗| {2}seed| {2}…)/.test(line)).map((line) => line.split('. To repeat')[0]),
       [
         '✗ 7 of 7 seeds failed',
         '  seed 7 (profile laggards): violates linearizable',
@@ -64,6 +64,7 @@ describe('the kinds of failure in a campaign', () => {
       ],
     );
     assert.match(lines[3]!, /--seeds 1 --seed 7 --profile laggards/);
+    assert.match(lines[4]!, /one-vote-per-term\. To repeat it: .* --seed 1 --profile laggards/);
   });
 
   const crashesWith = (messages: readonly string[]) => {

@@ -63,31 +63,26 @@ describe('a profile that is named without a revision', () => {
   const oneSeed = { model: 'raft', timeLimit: 1, seeds: 1, jobs: 1 };
 
   async function campaign(options: SimOptions) {
-    const notes: string[] = [];
     let started = { seed: -1, profile: '' };
     const { hash } = await simulate({
       ...oneSeed,
       ...options,
       onWarning: (warning) => assert.fail(inEnglish(warning)),
-      onNote: (note) => notes.push(inEnglish(note)),
       onProgress: ({ seeds, profile = '' }) => (started = { seed: seeds.first, profile }),
     });
-    return { hash, notes, ...started };
+    return { hash, ...started };
   }
 
   it('gets the newest if there is no seed', async () => {
     const drawn = await campaign({ profile: 'crash' });
     assert.equal(drawn.profile, `crash@${newestRevision}`);
-    assert.deepEqual(drawn.notes, []);
     assert.deepEqual(await campaign({ profile: drawn.profile, seed: drawn.seed }), drawn);
   }).timeout(60_000);
 
-  it('keeps the run of a seed, and mentions the newest', async () => {
+  it('keeps the run of a seed', async () => {
     const bare = await campaign({ profile: 'crash', seed: 1 });
     const first = await campaign({ profile: 'crash@1', seed: 1 });
     assert.equal(bare.hash, first.hash);
-    assert.match(bare.notes.join(), new RegExp(`crash@1.*crash@${newestRevision}`));
-    assert.deepEqual(first.notes, []);
   }).timeout(60_000);
 
   it('follows the same rule for a directed test', async () => {

@@ -46,7 +46,7 @@ describe("the sizes of a program's campaign", function () {
     assert.equal(found.code, 1);
     assert.ok(failure!.otherSize! > 3);
     assert.equal(failure!.unshrunk!.nodes, failure!.otherSize);
-    assert.match(found.caveats.join('\n'), /also run on [45] nodes.* add "nodes": 3/);
+    assert.match(found.caveats.join('\n'), /may have 4 or 5 nodes.* add "nodes": 3/);
     const again = await sim(`${failure!.repro} --no-store`);
     assert.equal(again.failures[0]!.explanation, failure!.explanation);
   });

@@ -5,6 +5,8 @@ import type { Command } from 'commander';
 import { commandNamed, commandNames } from '../../../harness/cli/commands.ts';
 import { seconds, secondsWithUnit } from '../../../harness/cli/flagValues.ts';
 import { intendedFlag } from '../../../harness/cli/guesses.ts';
+import { descriptionOf, wholeList } from '../../../harness/cli/list.ts';
+import { listWords } from '../../../harness/cli/listWords.ts';
 import { settingsIn } from '../../../harness/cli/jepsen/flags.ts';
 import { comparedSettings } from '../../../harness/cli/pathArgument.ts';
 import { commandIn } from '../../../harness/text/commandIn.ts';
@@ -93,6 +95,14 @@ describe('the command line', () => {
     assert.match((await runCommand(['cluster', 'test'])).stderr, /takes no path; jepsen/);
   }).timeout(60_000);
 
+  it('lists only names, and the details of one name', async () => {
+    const names = await wholeList(listWords.en);
+    assert.ok(names.split('\n').length < 30);
+    assert.doesNotMatch(names, /--bug/);
+    assert.match(await descriptionOf('raft', listWords.en), /--bug ack-before-commit/);
+    assert.match(await descriptionOf('stale-read', listWords.en), /^stale-read: looks for a program that /);
+  }).timeout(60_000);
+
   it('lists one topic', async () => {
     assert.match((await runCommand(['list', 'units'])).stdout, /^ {2}g-counter: /m);
     assert.match((await runCommand(['list', 'faults'])).stdout, /^faults .*\n( {2}.*\n)+$/);
@@ -104,6 +114,10 @@ describe('the command line', () => {
       '--read-repair=off': '--set readRepair=off',
       '--write-quorum 2': '--set w=2',
       '--duration 5': '--time-limit',
+      '--timeout 5': '--budget',
+      '--quorum 2,3': '--set r=2 --set w=3',
+      '-n 3': '--nodes',
+      '--consistency causal': '--guarantee',
       '--r 1 --model raft': undefined,
     };
     for (const [line, hint] of Object.entries(hints))

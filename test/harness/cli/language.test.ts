@@ -4,8 +4,8 @@ import { commandNamed, commandNames } from '../../../harness/cli/commands.ts';
 import { rewriteHelp, translated, translatedPage } from '../../../harness/cli/help/translate.ts';
 import { commandFirst, withLanguage } from '../../../harness/cli/language.ts';
 import { stylesEs } from '../../../harness/cli/grade/stylesEs.ts';
-import { wholeList } from '../../../harness/cli/list.ts';
-import { listWords } from '../../../harness/cli/listWords.ts';
+import { descriptionOf, topics, wholeList } from '../../../harness/cli/list.ts';
+import { listWords, type ListWords } from '../../../harness/cli/listWords.ts';
 import { families } from '../../../harness/grading/catalogue/index.ts';
 import { workloadTable } from '../../../harness/engine/workloadSupport.ts';
 import { objectCheckers } from '../../../harness/checkers/objects/index.ts';
@@ -71,8 +71,12 @@ describe('--language', () => {
 
 describe('Spanish', () => {
   it('covers every line of list', async () => {
-    const spanish = await wholeList(listWords.es);
-    const english = new Set((await wholeList(listWords.en)).split('\n'));
+    const everything = async (words: ListWords): Promise<string> => {
+      const details = Object.keys(topics).map((topic) => descriptionOf(topic, words));
+      return (await Promise.all([wholeList(words), ...details])).join('\n');
+    };
+    const spanish = await everything(listWords.es);
+    const english = new Set((await everything(listWords.en)).split('\n'));
     const prose = / [a-z]+ [a-z]+ /;
     assert.deepEqual(
       spanish.split('\n').filter((line) => english.has(line) && prose.test(line)),

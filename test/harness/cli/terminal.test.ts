@@ -32,6 +32,13 @@ describe('wrapped text', () => {
     fc.assert(pasted, { seed: 1, numRuns: 40 });
   });
 
+  it('keeps the comment of a command a comment', () => {
+    assert.equal(
+      wrapped("  curl 'http://a/b'    # reads the value of a key", 24),
+      "  # reads the value of a\n  # key\n  curl 'http://a/b'",
+    );
+  });
+
   it('shortens a link into the working directory, and keeps its target', () => {
     const url = pathToFileURL('runs/a/report.html').href;
     const line = wrapped(`report  ${url}`, 30);

@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import { writeVariant } from '../../../harness/grading/catalogue/variant.ts';
 import { planSelfCheck } from '../../../harness/grading/selfCheck.ts';
+import { unitNames } from '../../../harness/grading/units/index.ts';
 import { runCommand } from '../../command.ts';
-import { itLong } from '../../depth.ts';
+import { itFurther, itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { missingProgram, needs } from '../../programs.ts';
 import { variantOf } from '../directed/variants.ts';
@@ -67,9 +68,26 @@ describe("a student's self-check", () => {
     needs(this, missingProgram('python3'));
     const { code, stdout, stderr } = await checked(variantOf('crdt', 'one-total'), 'sum-overwritten');
     assert.equal(code, 1, stdout + stderr);
-    assert.deepEqual(stdout.match(/^[✓✗] .*/gm), ['✗ sum-overwritten']);
+    assert.deepEqual(stdout.match(/^[✓✗] .*/gm), ['✗ sum-overwritten failed']);
     assert.match(stdout, /“Any faults” also has random runs/);
   });
+
+  for (const unit of unitNames)
+    (unit === 'storage-node' ? it : itFurther)(
+      `prints at most 40 lines for the starter of ${unit}`,
+      async function () {
+        needs(this, missingProgram('python3'));
+        const starter = join(folder(), unit);
+        await runCommand(['grade', 'init', '--rubric', unit, '--out', starter]);
+        const args = ['sim', starter, '--test', 'all', '--jobs', '1', '--out', join(folder(), 'runs')];
+        const { code, stdout, stderr } = await runCommand(args, 240);
+        assert.equal(code, 1, stdout + stderr);
+        assert.ok((stdout + stderr).trimEnd().split('\n').length <= 40, stdout + stderr);
+        // The last failure is that of the search, whose own command would quote the whole statement.
+        const stored = /^✗ search failed: .* --replay (\S+)$/m.exec(stdout)![1]!;
+        assert.equal((await runCommand(['sim', '--replay', stored, '--exact', '--no-store'])).code, 1);
+      },
+    );
 
   itLong('includes the measurement of pace if it fails and may cost points', async function () {
     needs(this, missingProgram('python3'));

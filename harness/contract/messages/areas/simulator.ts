@@ -211,12 +211,6 @@ export const simulatorMessages = {
     es: ({ given, newest }) =>
       `--profile ${given}: la revisión tras la @ debe estar entre 1 y ${newest}. Una posterior necesita un Ordeal más reciente`,
   }),
-  'newer-revision': entry<{ profile: string; first: number; newest: number }>({
-    en: ({ profile, first, newest }) =>
-      `with --seed, the profile is ${profile}@${first}; the newest revision is ${profile}@${newest}`,
-    es: ({ profile, first, newest }) =>
-      `con --seed, el perfil es ${profile}@${first}; la revisión más reciente es ${profile}@${newest}`,
-  }),
   'directed-needs-test': entry({
     en: () => 'the profile directed applies only to a directed test: add --test NAME',
     es: () => 'el perfil directed solo se aplica a una prueba dirigida: añade --test NOMBRE',
@@ -320,11 +314,11 @@ export const simulatorMessages = {
     es: ({ nodes, why }) =>
       `ninguna semilla usó ${nodes} nodos, con los que el programa no funciona ni siquiera sin fallos (--nodes ${nodes} lo muestra): ${why}`,
   }),
-  'size-unstated': entry<Texts<'nodes'>>({
-    en: ({ nodes }) =>
-      `the program was also run on ${nodes} nodes, because it takes a list of peers and submission.json states no size. If it is meant only for three, add "nodes": 3`,
-    es: ({ nodes }) =>
-      `el programa también se ejecutó en ${nodes} nodos, porque recibe una lista de pares y submission.json no indica un tamaño. Si solo está pensado para tres, añade "nodes": 3`,
+  'size-unstated': entry({
+    en: () =>
+      'a seed may have 4 or 5 nodes, because the program takes a list of peers and submission.json states no size. If it is meant only for three, add "nodes": 3',
+    es: () =>
+      'una semilla puede tener 4 o 5 nodos, porque el programa recibe una lista de pares y submission.json no indica un tamaño. Si solo está pensado para tres, añade "nodes": 3',
   }),
   'graded-on-other-size': entry<Texts<'nodes'>>({
     en: ({ nodes }) => `This seed had ${nodes} nodes, because submission.json states no "nodes".`,

@@ -132,6 +132,12 @@ describe('the live block', () => {
     assert.doesNotMatch(renderLive(stateOf(viewAt(1, { warnings })), 200).join(''), /\p{Cc}/u);
   });
 
+  it('mentions no leader if the system has none, and no time beyond the limit', () => {
+    const { failover: _, ...leaderless } = config;
+    const lines = renderLive(stateOf(viewAt(40_800, { leader: null }), { config: leaderless }), 100);
+    assert.doesNotMatch(lines.join('\n'), /leader|of 30 s/);
+  });
+
   it('says when there is no leader and no latency yet', () => {
     assert.equal(leaderText({ leader: null, term: null }, 'en'), 'no leader known');
     const lines = renderLive(stateOf(viewAt(1, { leader: null, latencyMs: null })), 100).join('\n');
@@ -189,7 +195,7 @@ describe('the live view without a terminal', () => {
     assert.deepEqual(text.split('\n'), [
       '[   0.1 s] phase warm-up',
       '[   2.0 s] phase faults',
-      '[  11.0 s] the fault “partition” began [start-partition isolate-leader n3 (hold)]',
+      '[  11.0 s] the fault “partition” began (n3)',
       '[   4.0 s] leader n4 (term 8)',
       'checking the history',
       '',
@@ -200,11 +206,12 @@ describe('the live view without a terminal', () => {
     const pause = { entry: 2, target: 'leader', nodes: ['n3'], leader: 'n3', changed: true };
     const text = outputOf(new FakeStream(false), (live) => {
       live.onRecord({ ...start, f: 'start-pause', value: pause });
+      live.onRecord({ ...start, f: 'expected', value: { op: 1, outcome: 'done' } });
       live.onRecord({ ...start, f: 'node-not-ready', value: { node: 'n2' } });
       live.onRecord({ ...start, f: 'no-answer', value: { nodes: ['n1', 'n2'] } });
     });
     assert.deepEqual(text.split('\n'), [
-      '[  11.0 s] n3 (leader) was paused [start-pause leader n3]',
+      '[  11.0 s] n3 (leader) was paused',
       '[  11.0 s] n2 did not come back after its restart',
       '[  11.0 s] no response from n1 and n2, although all faults have ended',
       '',
@@ -227,8 +234,8 @@ describe('the live view without a terminal', () => {
       for (let at = 0; at <= 11_000; at += 100) live.onView(viewAt(at));
     });
     assert.deepEqual(text.split('\n').slice(1, -1), [
-      '[   5.0 s] faults: 2,500 ok (500/s), 3 failed, 1 unknown; p50 2.1 ms, p99 31 ms',
-      '[  10.0 s] faults: 5,000 ok (500/s), 3 failed, 1 unknown; p50 2.1 ms, p99 31 ms',
+      '[   5.0 s] operations: 2,500 ok (500/s), 3 failed, 1 unknown; p50 2.1 ms, p99 31 ms',
+      '[  10.0 s] operations: 5,000 ok (500/s), 3 failed, 1 unknown; p50 2.1 ms, p99 31 ms',
     ]);
   });
 

@@ -30,15 +30,12 @@ async function simulate(...args: readonly string[]): Promise<{ code: number | nu
 }
 
 describe('npm run sim', () => {
-  it('prints its first failure once, among its progress', async () => {
-    const args = ['--bug', 'ack-before-commit', '--seeds', '8', '--seed', '1', '--jobs', '1'];
-    const { stdout, stderr } = await runCommand([...short, ...args]);
-    const [first, second] = (JSON.parse(stdout) as SimJson).failures;
-    assert(first && second);
-    assert.deepEqual(stderr.match(/^first failure.*/gm), [
-      `first failure, at seed ${first.seed}: violates ${first.kind}`,
-    ]);
-    assert(stderr.includes(first.repro), stderr);
+  it('tells its first failure once, and each other in one line with its command', async () => {
+    const args = ['--bug', 'ack-before-commit', '--seeds', '8', '--seed', '1', '--jobs', '1', '--no-store'];
+    const { stdout, stderr } = await runCommand(['sim', '--model', 'raft', '--time-limit', '2', ...args]);
+    assert.equal((stdout + stderr).match(/^ {2}seed \d .*\n {4}\S/gm)?.length, 1, stdout);
+    assert.match(stdout, /^ {2}seed (\d) .*: violates .* To repeat it: npm run sim .* --seed \1 /m);
+    assert.doesNotMatch(stderr, /violates|@/);
   });
 
   itDeeper(

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { campaignSummary } from '../../../../harness/cli/sim/summary.ts';
 import { simResultOf } from '../../../../harness/campaign/result.ts';
+import { message, withCoded } from '../../../../harness/contract/messages/index.ts';
 
 describe('the summary of a campaign', () => {
   const summary = {
@@ -43,6 +44,20 @@ describe('the summary of a campaign', () => {
       { unknown: 1, firstUnknown: { seed: 3, reason: text } },
     ])
       assert.ok(textOf(more).includes('threw \\u{1b}]0;title\\u{7}'), textOf(more));
+  });
+
+  it('says only that it was stopped, unless a seed had failed', () => {
+    const result = simResultOf({ ...summary, caveats: ['the replicas were not compared'] }, 29, flags);
+    assert.equal(
+      stripVTControlCharacters(campaignSummary(result, 'en', true)),
+      '? Stopped after 1 seed. No violation had been found\n',
+    );
+  });
+
+  it('says why a seed had nothing to check only if many had', () => {
+    const warned = withCoded({ caveats: [message('seed-vacuous', { seed: 4, why: 'no write' })], seeds: 9 });
+    assert.doesNotMatch(textOf({ ...warned, vacuous: 1 }), /seed 4/);
+    assert.match(textOf({ ...warned, vacuous: 5 }), /seed 4 had nothing to check/);
   });
 
   it('names the faults that no seed injected', () => {

@@ -58,7 +58,13 @@ describe('the story of a default run', () => {
     const timed = live({ rate: 10, nodes: 3, faults: 'partition,clock' });
     const recorded = timed.history.map(({ f }) => f).filter((f) => /^(start|stop)-clock$/.test(f));
     assert.ok(recorded.length > 0);
-    assert.deepEqual(logOf(timed, 'en').match(/(start|stop)-\w+/g), recorded);
+    const told = logOf(timed, 'en').match(/^.*clock.*$/gm)!;
+    assert.deepEqual(
+      told
+        .filter((line) => !line.includes('operations: '))
+        .map((line) => (line.includes('ended') ? 'stop-clock' : 'start-clock')),
+      recorded,
+    );
   });
 
   it('keeps those lines in a terminal', () => {
@@ -254,7 +260,7 @@ describe('the line of a turn', () => {
 
   it('says that the run ended during it', () => {
     const run = live({ rate: 30, set: ['electionTimeoutMs=1200'] }, 'leaders-in-succession');
-    assert.match(storiesOf(run).at(-1), /\(time ran out\): /);
+    assert.match(storiesOf(run).at(-1), /\(cut short\): /);
     assert.deepEqual(
       situationFacts(run.results, 'en').map(({ name, value }) => `${name}: ${value}`),
       ['cut short: leaders cut off in succession'],
