@@ -249,7 +249,7 @@ function callsAtEnds({ fromNs, toNs }: Span, find: FindMessages): readonly Call[
   const first = find(
     fromNs,
     last[0]!.timeNs - 1,
-    (line) => count < linesMax && isBetweenNodes(line) && ++count > 0,
+    (line) => count < linesMax && isMessage(line) && ++count > 0,
   );
   return [...callsIn(first), ...callsIn(last)];
 }
@@ -268,8 +268,13 @@ function lastLines(
   const earliestNs = Math.max(0, fromNs);
   for (let endNs = toNs, stepNs = secondNs / 4; endNs >= earliestNs && lines.length < linesMax; stepNs *= 2) {
     const startNs = Math.max(earliestNs, endNs - stepNs);
-    lines = [...find(startNs, endNs, (line) => isBetweenNodes(line) && isWanted?.(line) !== false), ...lines];
+    lines = [...find(startNs, endNs, (line) => isMessage(line) && isWanted?.(line) !== false), ...lines];
     endNs = startNs - 1;
   }
   return lines.slice(-linesMax);
+}
+
+/** A filter on raw lines. It leaves out the connections that a fault refused, and messages of which only the size is known. */
+function isMessage(line: string): boolean {
+  return isBetweenNodes(line) && !/"message":\{"type":"(connection \w+|\d+ bytes)"/.test(line);
 }

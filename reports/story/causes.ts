@@ -264,7 +264,7 @@ const outcomeRules: readonly Rule<outcome.Outcome>[] = [
   {
     cause: 'no-retransmission',
     evidence: [outcome.isUnrepaired],
-    vetoes: [outcome.writerCouldNotResend],
+    vetoes: [outcome.writerCouldNotResend, outcome.wasUndisturbed],
     mechanism: outcome.wasNeverResent,
   },
   {
@@ -280,8 +280,8 @@ const outcomeRules: readonly Rule<outcome.Outcome>[] = [
   { cause: 'uncaught-error', evidence: [outcome.hasFailed, outcome.showsCrash], mechanism: outcome.threw },
   {
     cause: 'waits-for-all',
-    evidence: [outcome.hasFailed, outcome.overlapsFault],
-    vetoes: [outcome.showsCrash, outcome.mayLackLeader, outcome.failsWithoutFault],
+    evidence: [outcome.hasFailed, outcome.overlapsFault, run.isQuorumStore],
+    vetoes: [outcome.showsCrash, outcome.wasCutOff, outcome.failsWithoutFault],
     mechanism: outcome.gaveUpOnPeer,
   },
 ];

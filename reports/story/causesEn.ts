@@ -62,7 +62,7 @@ export const causesEn: Sentences['causes'] = {
       'leader-follower':
         'check that the leader waits for the required number of distinct followers, and fails the write if they do not confirm',
       quorum:
-        'check that a write waits for W distinct replicas (all N at the level ALL), and counts no error or hint as one',
+        'check that a write waits for as many distinct replicas as it needs, and counts only those that stored it',
     },
   },
   'failed-write-applied': {
@@ -158,8 +158,8 @@ export const causesEn: Sentences['causes'] = {
   'applied-twice': {
     cause: "the result holds more than the clients' updates add up to",
     fix: {
-      any: 'check that no update is applied twice: record the Request-Id of each, and ignore repeats',
-      crdt: 'check that per-node counts are merged by maximum, not by sum, and that a retry with a known Request-Id is ignored',
+      any: 'check that an update is applied only once, even if a request or a message is repeated',
+      crdt: 'check that per-node counts are merged by maximum, not by sum, and that a message which arrives twice changes nothing',
     },
   },
   'lagging-read': {

@@ -64,7 +64,7 @@ export const causesEs: Sentences['causes'] = {
       'leader-follower':
         'comprueba que el líder espera el mínimo de confirmaciones de seguidores distintos, y que devuelve un error si no llegan',
       quorum:
-        'comprueba que una escritura espera a W réplicas distintas (a las N en el nivel ALL), sin contar errores ni hints',
+        'comprueba que una escritura espera a tantas réplicas distintas como necesita, y que solo cuenta las que la guardaron',
     },
   },
   'failed-write-applied': {
@@ -163,8 +163,8 @@ export const causesEs: Sentences['causes'] = {
   'applied-twice': {
     cause: 'el resultado contiene más de lo que suman las actualizaciones de los clientes',
     fix: {
-      any: 'comprueba que ninguna actualización se aplica dos veces: registra el Request-Id de cada una, e ignora las repetidas',
-      crdt: 'comprueba que los contadores por nodo se fusionan con el máximo, no con la suma, y que se ignora un reintento con un Request-Id conocido',
+      any: 'comprueba que cada actualización se aplica una sola vez, aunque se repita una solicitud o un mensaje',
+      crdt: 'comprueba que los contadores por nodo se fusionan con el máximo, no con la suma, y que un mensaje que llega dos veces no cambia nada',
     },
   },
   'lagging-read': {

@@ -3,7 +3,7 @@ import { message, type Phrase } from '../../harness/contract/messages/index.ts';
 import { visible } from '../data/text.ts';
 import { isRead, observationOf } from './observations.ts';
 import type { Case } from './signs/case.ts';
-import { bothSawBoth, bothWereSpelled, hasTwoWinners, type Diverged } from './signs/diverged.ts';
+import { hasTwoWinners, type Diverged } from './signs/diverged.ts';
 import { acknowledgedOnReturn, leadersAt } from './signs/leader.ts';
 import { hasLeader } from './signs/run.ts';
 import type { Observation } from './witness.ts';
@@ -23,7 +23,6 @@ function ofDivergence(violation: Diverged): Phrase | undefined {
   if (second !== undefined) return message('fact.two-leaders', { one: nameOf(first), other: nameOf(second) });
   if (!hasTwoWinners(violation)) return undefined;
   const nodes = { one: nameOf(read.node), other: nameOf(other.node) };
-  if (bothSawBoth(violation) || bothWereSpelled(violation)) return message('fact.values-exchanged', nodes);
   const writes = violation.ofKey.filter((each) => each.outcome === 'ok' && !isRead(each)).map(observationOf);
   const keepsOwn = ({ node, value }: Observation): boolean =>
     writes.some((write) => write.node === node && write.value === value);

@@ -552,7 +552,7 @@ describe('the explanation of other anomalies', () => {
       ['n1 returned 9, but the updates so far allow at most 5.', 'applied-twice'],
     );
     // Per-node counts do not help against a client that retries.
-    assert.match(rows[1]?.text ?? '', /Request-Id/);
+    assert.match(rows[1]?.text ?? '', /merged by maximum/);
     const decremented = 'p0@n1  |- x: add 5 -|  |- x: add -2 -|  |- x: read -> 5 -|';
     assert.equal(explain(decremented, counter).cause, undefined);
   });

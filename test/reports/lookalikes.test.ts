@@ -143,17 +143,6 @@ describe('a divergence without a cause', () => {
     const { what } = explain(passedOn, { ...divergence, model: 'raft', bands, proof: [3, 4] });
     assert.doesNotMatch(what, /each kept its own value/);
   });
-
-  it('says that both values were exchanged', () => {
-    const messages = [
-      sent('n2', 2.1, { key: 'x', value: 1 }),
-      { ...sent('n1', 2.2, { key: 'x', value: 2 }), from: 'n2' },
-    ];
-    assert.match(
-      whatWith({ model: 'raft', messages }),
-      /had got both values, and they still chose differently/,
-    );
-  });
 });
 
 describe('a follower that returns nothing', () => {

@@ -54,9 +54,11 @@ const twins: readonly Twins[] = [
   },
   {
     cause: 'waits-for-all',
-    run: { ...failed, error: 'timeout', proof: [0] },
+    run: { ...failed, model: 'quorum', error: 'timeout', proof: [0] },
     unless: {
       'writes fail with every peer up too': { drawing: `${failed.drawing}${later}|- x: write 2 -x` },
+      'the node itself is cut off': { bands: [band('partition', 'n1', 0, 3)] },
+      'the nodes need no quorum': { model: 'crdt' },
     },
   },
   {
@@ -70,6 +72,7 @@ const twins: readonly Twins[] = [
     },
     unless: {
       'the write is resent, but not merged': { messages: [copy, sent('n3', 4, item)] },
+      'the fault was at another node': { bands: [band('partition', 'n2', 0, 3)] },
       'it is resent in an unknown encoding': { messages: [encoded] },
     },
   },

@@ -114,6 +114,19 @@ describe('the explanation of an unmet expectation', () => {
     }
   });
 
+  it('folds equal updates, and counts those of a long series that differ', () => {
+    const stepsOf = (values: readonly number[]): string => {
+      const adds = values.map((value) => `|- x: add ${value} -|`).join('  ');
+      const scenario = { kind: 'not-repaired', proof: [values.length], config };
+      return explain(`p0@n1  ${adds}  |- x: read -> 0 -|`, scenario).rows[0]!.text.split('Its steps: ')[1]!;
+    };
+    assert.equal(stepsOf([1, 1, 1]), 'add 1 at n1 (3 times); read → 0 at n1');
+    assert.match(
+      stepsOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]),
+      /^add 1 at n1; add 2 at n1; 4 more steps; add 7 /,
+    );
+  });
+
   it('lists the updates and the wait during an earlier fault', () => {
     const drawing = `p0@n1  |- y: write 1 -|  |- y: write 2 -|${' '.repeat(60)}|- x: read -> null -|`;
     const { rows } = explain(drawing, {

@@ -2,12 +2,11 @@
 import { hasStatus, isCrashSymptom } from '../../../harness/contract/operationError.ts';
 import { sameValue } from '../../../harness/specs/describe.ts';
 import { activeIn, heldUntilNs } from '../../data/bands.ts';
-import { isBefore, observationOf, readNames } from '../observations.ts';
+import { isBefore, isolationOf, observationOf, readNames } from '../observations.ts';
 import { lastWriteBefore } from '../registers.ts';
 import { hits } from '../relevantFault.ts';
 import type { WrongOutcome } from '../witness.ts';
 import type { Case } from './case.ts';
-import { hasLeader } from './run.ts';
 
 export type Outcome = Case<WrongOutcome>;
 
@@ -15,6 +14,14 @@ export const isUnrepaired = ({ witness }: Outcome): boolean => witness.expected 
 export const wasNotRejected = ({ witness }: Outcome): boolean => witness.expected === 'rejection';
 
 export const wasNeverResent = ({ isNeverResent }: Outcome): boolean => isNeverResent === true;
+
+/** Whether no fault before the read touched its node or the writer. A proxy hides both, and an erased node stands for its peer. */
+export function wasUndisturbed(violation: Outcome): boolean {
+  const { request, update, isErased } = violation.witness;
+  if (isErased || passedProxy(violation)) return false;
+  const earlier = violation.context.bands.filter(({ fromNs }) => fromNs < request.operation.endNs);
+  return !earlier.some((band) => hits(band, request.node) || hits(band, update?.node));
+}
 
 /** Whether the writer was cut off before the nodes that missed its write returned, and stayed so until the request. */
 export function writerCouldNotResend({ witness: { request }, ofKey, context: { bands } }: Outcome): boolean {
@@ -68,12 +75,6 @@ export function passedProxy({ context }: Outcome): boolean {
   return context.config?.submission?.manifest.proxy !== undefined;
 }
 
-/** After a fault at the leader, the nodes may have failed to agree on a new one. */
-export function mayLackLeader(violation: Outcome): boolean {
-  const { bands } = violation.context;
-  return hasLeader(violation) && bands.some((band) => band.leader === undefined || hits(band, band.leader));
-}
-
 /** What servers respond with when a handler throws: the status, alone or with its standard page. */
 const standardResponse = /^500\W*$|internal server error|<!doctype|<html/i;
 
@@ -100,4 +101,8 @@ export function failsWithoutFault({ witness: { request }, ofKey, context }: Outc
     .filter((each) => observationOf(each).node === request.node)
     .filter(({ startNs, endNs }) => activeIn(context.bands, startNs, endNs).length === 0);
   return undisturbed.length > 0 && undisturbed.every(({ outcome }) => outcome !== 'ok');
+}
+
+export function wasCutOff({ witness: { request }, context }: Outcome): boolean {
+  return isolationOf(request, context.bands) !== undefined;
 }

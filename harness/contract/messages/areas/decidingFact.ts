@@ -10,10 +10,6 @@ export const decidingFactMessages = {
     en: ({ one, other }) => `Both ${one} and ${other} still took themselves for the leader`,
     es: ({ one, other }) => `Tanto ${one} como ${other} seguían considerándose el líder`,
   }),
-  'fact.values-exchanged': entry<Texts<'one' | 'other'>>({
-    en: ({ one, other }) => `Both ${one} and ${other} had got both values, and they still chose differently`,
-    es: ({ one, other }) => `Tanto ${one} como ${other} tenían ambos valores, y aun así eligieron distinto`,
-  }),
   // A history does not show whether a node took a write itself or passed it on, so this says neither.
   'fact.two-writers': entry<Texts<'one' | 'other'>>({
     en: ({ one, other }) =>

@@ -1,0 +1,155 @@
+import assert from 'node:assert/strict';
+import type { Json } from '../../harness/base/json.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
+import { message } from '../../harness/contract/messages/index.ts';
+import type { InternalFailure } from '../../harness/contract/results.ts';
+import { decidingMessages } from '../../reports/messages/deciding.ts';
+import { findIn, type FindMessages } from '../../reports/messages/transit.ts';
+import { explain } from './explainDrawing.ts';
+
+/** `link` is like `n1 n2`. A message takes a millisecond. */
+function sent(link: string, seconds: number, content: Json): MessageRecord {
+  const [from, to] = link.split(' ') as [string, string];
+  const sentNs = Math.round(seconds * 1e9);
+  return { from, to, sentNs, timeNs: sentNs + 1e6, fate: 'arrived', message: content };
+}
+
+function call(link: string, seconds: number, type: string, body: Json, reply: Json): MessageRecord[] {
+  const back = link.split(' ').reverse().join(' ');
+  return [
+    sent(link, seconds, { type, body }),
+    sent(back, seconds + 0.002, { type: `${type} OK`, request: type, body: reply }),
+  ];
+}
+
+function linesOf(text: string | undefined): readonly string[] {
+  return text?.trim().split('\n') ?? [];
+}
+
+function quoted(
+  failure: Partial<InternalFailure>,
+  find: FindMessages,
+  language: Language = 'en',
+): readonly string[] {
+  const internalFailure = { kind: 'stall', node: 'n1', timeNs: 60e9, explanation: '', ...failure };
+  const results = { guarantee: { claimed: [], judged: [] }, internalFailure };
+  const run = {
+    history: [],
+    operations: [],
+    bands: [],
+    results,
+    messages: Object.assign(find, { isComplete: () => true }),
+  };
+  return linesOf(decidingMessages(run, undefined, language)?.text);
+}
+
+const vote = (link: string, seconds: number, term: number, granted: boolean): MessageRecord[] =>
+  call(link, seconds, 'Vote', { term }, { granted });
+
+describe('the messages that decided a stall', () => {
+  it('are the votes of the failed election, and the calls that were repeated since', () => {
+    const retries = [10, 20, 30].flatMap((at) => call('n4 n1', at, 'Write', {}, { error: 'no leader' }));
+    const refused = { ...sent('n1 n2', 40, { type: 'connection refused' }), fate: 'dropped' } as const;
+    const find = findIn([
+      ...vote('n1 n3', 1, 2, false),
+      ...retries,
+      refused,
+      sent('n1 n2', 41, { type: '56 bytes' }),
+    ]);
+    assert.deepEqual(quoted({}, find), [
+      '1.000 s  n1 → n3: Vote {"term":2}; reply: OK {"granted":false}',
+      '10.000 s  n4 → n1: Write; reply: OK {"error":"no leader"} (3 times until 30.000 s)',
+    ]);
+    assert.match(quoted({}, find, 'es')[1]!, /^10,000 s .*; respuesta: .* \(3 veces hasta los 30,000 s\)$/);
+  });
+
+  it('say that a reply was lost, late or never sent', () => {
+    const [request, reply] = call('n1 n2', 1, 'Sync', [1], []) as [MessageRecord, MessageRecord];
+    const first = (...records: MessageRecord[]): string => quoted({}, findIn(records))[0]!;
+    assert.match(first(request, { ...reply, fate: 'dropped' }), /reply: OK \[\] \(did not arrive\)$/);
+    assert.match(first(request, { ...reply, timeNs: 3e9 }), /reply: OK \[\] \(arrived at 3\.000 s\)$/);
+    assert.match(first(request, ...call('n1 n3', 5, 'Sync', [1], [])), /\[1\]; no reply within a second$/);
+    assert.match(first(request, sent('n1 n3', 5, request.message)), /Sync \[1\]$/);
+  });
+
+  it('do not guess which of two requests a reply answers', () => {
+    const lines = quoted(
+      {},
+      findIn([sent('n1 n2', 1, { type: 'Sync', body: 'a' }), ...call('n1 n2', 2, 'Sync', 'b', 'c')]),
+    );
+    assert.equal(lines.at(-1), '2.002 s  n2 → n1: OK "c"');
+    assert.doesNotMatch(lines.join(), /reply/);
+  });
+
+  it('are found in a long log by parsing only its end', () => {
+    let parsed = 0;
+    const find: FindMessages = (fromNs, toNs, isWanted) => {
+      const first = Math.ceil(fromNs / 1e6);
+      const times = Array.from(
+        { length: Math.floor(toNs / 1e6) - first + 1 },
+        (_, at) => (first + at) / 1000,
+      );
+      const found = isWanted('"message":{"type":"Ping"}') ? times : [];
+      parsed += found.length;
+      return found.map((seconds) => sent('n1 n2', seconds, { type: 'Ping' }));
+    };
+    assert.equal(quoted({ timeNs: 100e9 }, find).length, 1);
+    assert.ok(parsed < 20_000, String(parsed));
+  });
+
+  it("cannot move a terminal's cursor, or fill its screen", () => {
+    const [line] = quoted({}, findIn([sent('n1 n2', 1, { type: '\u001B[2J', body: '\u202E'.repeat(9000) })]));
+    assert.ok(!line!.includes('\u001B') && !line!.includes('\u202E') && line!.length < 1500, line);
+  });
+});
+
+describe('the messages that broke an invariant', () => {
+  it('are both votes of a double vote, and not those of earlier terms', () => {
+    const records = [
+      ...vote('n1 n3', 1, 1, true),
+      ...vote('n1 n3', 2, 2, true),
+      ...vote('n2 n3', 3, 2, true),
+    ];
+    const coded = [message('two-raft-leaders', { node: 'n1', otherNode: 'n2', term: 2 })];
+    assert.deepEqual(quoted({ kind: 'election-safety', node: 'n2', coded }, findIn(records)), [
+      '2.000 s  n1 → n3: Vote {"term":2}; reply: OK {"granted":true}',
+      '3.000 s  n2 → n3: Vote {"term":2}; reply: OK {"granted":true}',
+    ]);
+  });
+});
+
+describe('the messages behind two replicas that differ', () => {
+  const tie = `
+    p0@n1  |- x: write 1 -|                                           |- x: read -> 1 -|
+    p1@n2  |- x: write 2 -|                                           |- x: read -> 2 -|
+  `;
+  const scenario = { model: 'eventual', level: 'convergence', kind: 'diverged', proof: [2, 3] } as const;
+
+  for (const encode of [Number, String])
+    it(`are those that carried each value, sent as a ${encode.name}`, () => {
+      const messages = [
+        sent('n1 n2', 2.1, { key: 'x', value: encode(1) }),
+        sent('n2 n1', 2.2, { key: 'x', value: encode(2) }),
+        sent('n1 n3', 2.3, { key: 'y', value: encode(1) }),
+      ];
+      const explained = explain(tie, { ...scenario, messages });
+      assert.equal(explained.cause, 'no-total-order');
+      assert.deepEqual(
+        linesOf(explained.messages?.text).map((line) => line.slice(0, 16)),
+        ['2.100 s  n1 → n2', '2.200 s  n2 → n1'],
+      );
+    });
+
+  it('include the error that answered a write, and a response without a usable result', () => {
+    const drawing = `
+      p0@n1  |- x: write 1 ------------------------------?
+      p1@n2  |- x: write 2 -|  |- x: read -> 2 -|
+      p2@n1                    |- x: read -> 1 -|
+    `;
+    for (const error of ['500 disk full', 'unusable response: "ok"']) {
+      const { messages } = explain(drawing, { ...scenario, error });
+      assert.deepEqual(linesOf(messages?.text), [`n1 answered write 1 with "${error}"`]);
+    }
+  });
+});
