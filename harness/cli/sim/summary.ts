@@ -149,7 +149,7 @@ function findingLines(result: SimResult, language: Language): readonly string[] 
       .map((why) => `  ${why}`),
     ...heldLines(result, language),
     ...(failures.length === 0 ? notInjectedLines(notInjected, language) : []),
-    ...(replay || valid === false ? [] : failoverLines(result, language)),
+    ...(replay ? [] : failoverLines(result, language)),
     ...(result.invariants && valid !== false
       ? [`  ${sharedWords[language].invariants}: ${result.invariants.join(', ')}`]
       : []),

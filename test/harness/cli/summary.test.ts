@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { summary } from '../../../harness/cli/summary.ts';
+import { verdictText } from '../../../harness/cli/jepsen/output.ts';
+import { message, withCoded } from '../../../harness/contract/messages/index.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import type { Explanation } from '../../../harness/contract/explanation.ts';
 
@@ -127,6 +129,21 @@ describe('the summary of a run', () => {
       missed: ['availability'],
     };
     assert.match(summary({ ...held, byKind, faults, traffic }), /\n {2}commonest errors: "timeout"/);
+  });
+
+  it('says only that a run was stopped, or that its test passed', () => {
+    const result = { ...held, folder: 'absent', warnings: ['no fault ever hit the leader'] };
+    const textOf = (interrupted: boolean): string =>
+      stripVTControlCharacters(
+        verdictText({ kind: 'checked', result, explanation: undefined, interrupted }, 'en', 'stale-read'),
+      );
+    assert.equal(textOf(true), '? Stopped after 5 operations. No violation had been found');
+    assert.match(textOf(false), /^✓ stale-read passed\n/);
+  });
+
+  it('leaves out a guarantee that nobody asked about', () => {
+    const excused = withCoded({ ...held, warnings: [message('claim-excused', { excused: 'sequential' })] });
+    assert.doesNotMatch(summary(excused), /sequential/);
   });
 
   it('speaks of a leader only if there are several nodes', () => {

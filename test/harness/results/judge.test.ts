@@ -208,6 +208,13 @@ describe('the judge', () => {
     );
   });
 
+  it('does not warn of an unused fault after a violation', () => {
+    const warnings = [message('fault-never-injected', { fault: 'kill', detail: '' })];
+    const isWarned = (name: RunName): boolean =>
+      judged({ ...runs[name], warnings }).warnings.includes(warnings[0]!.text);
+    assert.deepEqual([isWarned('correct'), isWarned('stale')], [true, false]);
+  });
+
   it("passes on the runtime's warnings, and adds its own", () => {
     const rows = [
       [runs.correct, []],
