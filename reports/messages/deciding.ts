@@ -1,6 +1,6 @@
 /** Quotes the few messages that decided a failure, each with its reply and what became of it. */
 import { withShortBase64 } from '../../harness/base/base64.ts';
-import { fieldsOf, isObject, type Json } from '../../harness/base/json.ts';
+import { fieldsOf, isObject, type Json, type JsonObject } from '../../harness/base/json.ts';
 import type { Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
@@ -16,6 +16,8 @@ import { oddResponses } from './oddResponses.ts';
 import { contentOf, finderOf, isMaelstrom, type Transit } from './transit.ts';
 
 const bodyLengthMax = 150;
+/** What is left of a body after abridging it may still be a little longer. */
+const quotedLengthMax = 190;
 /** A shorter delay is not worth stating. */
 const lateNsMin = 100e6;
 
@@ -72,13 +74,13 @@ function lineOf(
 function quoted(transit: Transit, key: string | undefined): string {
   const whole = isMaelstrom(transit) ? contentOf(transit) : transit.message;
   const { type, request, status: _status, headers: _headers, body, ...own } = fieldsOf(whole);
-  if (typeof type !== 'string') return shortened(abridged(whole, key), bodyLengthMax);
+  if (typeof type !== 'string') return shortened(abridged(whole, key), quotedLengthMax);
   const name =
     typeof request === 'string' && type.startsWith(`${request} `) ? type.slice(request.length + 1) : type;
   const { type: _type, ...fields } = fieldsOf(whole);
   const rest = body === undefined ? (request === undefined ? fields : own) : body;
   const text = abridged(rest, key);
-  return text === '{}' ? truncated(name, 60) : `${truncated(name, 60)} ${shortened(text, bodyLengthMax)}`;
+  return text === '{}' ? truncated(name, 60) : `${truncated(name, 60)} ${shortened(text, quotedLengthMax)}`;
 }
 
 /** As JSON. Of a long list or store, only what is about the key, or else its last item. */
@@ -93,11 +95,18 @@ function abridged(json: Json, key: string | undefined, depth: number = 0): strin
     return text;
   const inner = (child: Json): string => abridged(child, key, depth + 1);
   if (isObject(json)) {
-    const names = key !== undefined && Object.hasOwn(json, key) ? [key] : Object.keys(json);
+    const names = key === undefined ? Object.keys(json) : fieldsAbout(json, key, depth > 0);
     const fields = names.map((name) => `${JSON.stringify(name)}:${inner(json[name]!)}`);
     return `{${fields.join(',')}${names.length < Object.keys(json).length ? ',…' : ''}}`;
   }
   const onKey = json.findLastIndex((item) => key !== undefined && partAbout(item, key) !== undefined);
   const at = onKey < 0 ? json.length - 1 : onKey;
   return `[${at > 0 ? '…,' : ''}${inner(json[at]!)}${at < json.length - 1 ? ',…' : ''}]`;
+}
+
+/** A body's own fields, such as its term, matter even if the key is further down. */
+function fieldsAbout(json: JsonObject, key: string, isNested: boolean): readonly string[] {
+  if (Object.hasOwn(json, key)) return [key];
+  const leading = Object.keys(json).filter((name) => partAbout(json[name]!, key) !== undefined);
+  return isNested && leading.length > 0 ? leading : Object.keys(json);
 }

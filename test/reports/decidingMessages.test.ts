@@ -141,6 +141,14 @@ describe('the messages behind two replicas that differ', () => {
       );
     });
 
+  it('keep the term and the value of a long body', () => {
+    const entry = (key: string): Json => ({ id: 'a'.repeat(99), command: { key, value: 1 } });
+    const messages = [sent('n1 n2', 2.1, { term: 2, entries: [entry('x'), entry('y')] })];
+    assert.deepEqual(linesOf(explain(tie, { ...scenario, messages }).messages?.text), [
+      '2.100 s  n1 → n2: {"term":2,"entries":[{"command":{"key":"x","value":1},…},…]}',
+    ]);
+  });
+
   it('include the error that answered a write, and a response without a usable result', () => {
     const drawing = `
       p0@n1  |- x: write 1 ------------------------------?
