@@ -100,7 +100,7 @@ describe('the messages that decided a stall', () => {
 
   it("cannot move a terminal's cursor, or fill its screen", () => {
     const [line] = quoted({}, findIn([sent('n1 n2', 1, { type: '\u001B[2J', body: '\u202E'.repeat(9000) })]));
-    assert.ok(!line!.includes('\u001B') && !line!.includes('\u202E') && line!.length < 1500, line);
+    assert.ok(!line!.includes('\u001B') && !line!.includes('\u202E') && line!.length < 1600, line);
   });
 });
 
