@@ -62,6 +62,20 @@ export interface Interruption {
   readonly meanwhile?: Meanwhile;
 }
 
+/** What one thread or task ran at one instant. A JavaScript program has one thread. `path` is an index into `paths`. */
+export type Turn = readonly [node: string, timeNs: number, thread: number, path: number];
+
+/** The limit for one path. */
+export const turnLinesMax = 300;
+
+export interface Turns {
+  readonly statements: readonly Place[];
+  /** Each has indexes into `statements`, in the order in which they first ran. */
+  readonly paths: readonly (readonly number[])[];
+  /** Sorted by time. */
+  readonly all: readonly Turn[];
+}
+
 /** The lines around all places in one file. */
 export interface Excerpt {
   readonly file: string;
@@ -77,6 +91,7 @@ export interface SourceTrace {
   readonly responses: readonly SourcedResponse[];
   readonly errors: readonly SourcedError[];
   readonly interruptions?: readonly Interruption[];
+  readonly turns?: Turns;
   readonly excerpts: readonly Excerpt[];
 }
 

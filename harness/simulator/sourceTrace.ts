@@ -1,29 +1,61 @@
 /** Records which of a program's lines are behind its messages. A node names a site, which holds for what it sends next. */
 import type { Json } from '../base/json.ts';
-import type {
-  Excerpt,
-  Interruption,
-  Meanwhile,
-  Place,
-  SendSite,
-  SourcedError,
-  SourcedMessage,
-  SourcedResponse,
-  SourceTrace,
-  StatementMoment,
+import {
+  turnLinesMax,
+  type Excerpt,
+  type Interruption,
+  type Meanwhile,
+  type Place,
+  type SendSite,
+  type SourcedError,
+  type SourcedMessage,
+  type SourcedResponse,
+  type SourceTrace,
+  type StatementMoment,
+  type Turn,
 } from '../contract/source.ts';
 import { traceEntriesMax } from '../contract/trace.ts';
 
 /** Programs have a few dozen. */
 const sitesMax = 2000;
 const errorsMax = 10_000;
+const statementsMax = 20_000;
+const pathsMax = 5000;
+
+/** Numbers distinct values, up to a limit. */
+class Numbered<Value> {
+  readonly values: Value[] = [];
+  /** By the JSON of each value. */
+  private readonly indexes = new Map<string, number>();
+  private readonly countMax: number;
+
+  constructor(countMax: number) {
+    this.countMax = countMax;
+  }
+
+  indexOf(value: Value): number | undefined {
+    const key = JSON.stringify(value);
+    if (!this.indexes.has(key) && this.values.length < this.countMax)
+      this.indexes.set(key, this.values.push(value) - 1);
+    return this.indexes.get(key);
+  }
+}
+
+interface OpenTurn {
+  readonly node: string;
+  readonly timeNs: number;
+  readonly thread: number;
+  readonly statements: Set<number>;
+}
 
 export class SourceRecorder {
   private readonly nowNs: () => number;
   private readonly timeOfInterruption: (index: number) => number;
-  private readonly sites: SendSite[] = [];
-  /** Indexes into `sites`, by their JSON. */
-  private readonly indexes = new Map<string, number>();
+  private readonly sites = new Numbered<SendSite>(sitesMax);
+  private readonly statements = new Numbered<Place>(statementsMax);
+  private readonly paths = new Numbered<readonly number[]>(pathsMax);
+  private readonly turns: Turn[] = [];
+  private open: OpenTurn | undefined;
   private readonly current = new Map<string, number | undefined>();
   private readonly messages: SourcedMessage[] = [];
   private readonly responses: SourcedResponse[] = [];
@@ -42,24 +74,34 @@ export class SourceRecorder {
 
   /** Undefined if no line is known, as for a reference model. */
   recorded(): SourceTrace | undefined {
-    const { sites, messages, responses, errors, interruptions, excerpts } = this;
+    const { sites, messages, responses, errors, interruptions, statements, paths, turns, excerpts } = this;
     if (excerpts.length === 0) return undefined;
     return {
-      sites,
+      sites: sites.values,
       messages,
       responses,
       errors,
       ...(interruptions.length > 0 && { interruptions }),
+      ...(turns.length > 0 && { turns: { statements: statements.values, paths: paths.values, all: turns } }),
       excerpts,
     };
   }
 
   enter(node: string, site: SendSite): void {
-    const key = JSON.stringify(site);
     const isEmpty = site.calls.length + site.before.length === 0;
-    if (!isEmpty && !this.indexes.has(key) && this.sites.length < sitesMax)
-      this.indexes.set(key, this.sites.push(site) - 1);
-    this.current.set(node, this.indexes.get(key));
+    this.current.set(node, isEmpty ? undefined : this.sites.indexOf(site));
+  }
+
+  /** Consecutive calls for one thread at one instant make one turn. */
+  ran(node: string, thread: number, places: readonly Place[]): void {
+    if (places.length === 0 || this.turns.length >= traceEntriesMax) return;
+    const timeNs = this.nowNs();
+    if (this.open?.node !== node || this.open.thread !== thread || this.open.timeNs !== timeNs) this.endTurn();
+    this.open ??= { node, timeNs, thread, statements: new Set() };
+    for (const place of places) {
+      const index = this.statements.indexOf(place);
+      if (index !== undefined && this.open.statements.size < turnLinesMax) this.open.statements.add(index);
+    }
   }
 
   siteOf(node: string): number | undefined {
@@ -112,9 +154,19 @@ export class SourceRecorder {
 
   /** Adds the text of the lines, when the run is over. */
   quote(excerptsOf: (places: readonly Place[]) => readonly Excerpt[]): void {
+    this.endTurn();
     this.excerpts = excerptsOf([
-      ...this.sites.flatMap(({ calls, before }) => [...calls, ...before]),
+      ...this.statements.values,
+      ...this.sites.values.flatMap(({ calls, before }) => [...calls, ...before]),
       ...[...this.errors, ...this.interruptions].flatMap(({ places }) => places),
     ]);
+  }
+
+  private endTurn(): void {
+    if (this.open === undefined) return;
+    const { node, timeNs, thread, statements } = this.open;
+    const path = this.paths.indexOf([...statements]);
+    if (path !== undefined) this.turns.push([node, timeNs, thread, path]);
+    this.open = undefined;
   }
 }

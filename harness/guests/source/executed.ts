@@ -1,6 +1,6 @@
 /** Collects the guests' notes of one run. It keeps only what refers to lines that exist in the program's own files. */
 import type { Phrase } from '../../contract/messages/index.ts';
-import type { FileStatements, Place } from '../../contract/source.ts';
+import { turnLinesMax, type FileStatements, type Place } from '../../contract/source.ts';
 import type { SourceRecorder } from '../../simulator/sourceTrace.ts';
 import { StatementTally } from '../../simulator/statements.ts';
 import { uncaughtWarnings, type Uncaught } from '../../text/uncaught.ts';
@@ -39,6 +39,8 @@ export class Executed {
         return this.recorder?.enter(node, { calls: this.placesOf(note[1]), before: this.placesOf(note[2]) });
       case 'handler':
         return this.recorder?.handled(node, note[1] ?? undefined);
+      case 'turn':
+        return this.recorder?.ran(node, note[1], this.placesOf(note[2], turnLinesMax));
       case 'interrupted':
         return this.recorder?.interrupted(node, note[1], this.placesOf(note[2]));
       case 'meanwhile':
@@ -92,8 +94,8 @@ export class Executed {
     if (known?.lines.length === ran.length) this.latest.set(key, { ...known, ran });
   }
 
-  private placesOf(frames: readonly Frame[]): readonly Place[] {
-    return frames.slice(0, framesMax).flatMap(([path, line, name]) => {
+  private placesOf(frames: readonly Frame[], countMax = framesMax): readonly Place[] {
+    return frames.slice(0, countMax).flatMap(([path, line, name]) => {
       const file = this.files.find(path);
       if (file === undefined || line > file.lines.length) return [];
       return [{ file: file.name, line, name: name.slice(0, nameLengthMax) }];

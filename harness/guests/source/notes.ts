@@ -9,6 +9,8 @@ export type SourceNote =
   | readonly ['site', calls: readonly Frame[], before: readonly Frame[]]
   /** Follows the site of a response. */
   | readonly ['handler', last: StatementMoment | null]
+  /** Statements that a thread has run in this step. */
+  | readonly ['turn', thread: number, statements: readonly Frame[]]
   | readonly ['caught' | 'crashed', error: string, frames: readonly Frame[]]
   /** `elsewhere` is the line of a library or a compiled program, such as `raft.log:12`, or empty. */
   | readonly ['uncaught', error: string, frames: readonly Frame[], elsewhere: string]
@@ -34,6 +36,7 @@ export function isSourceNote(note: unknown): note is SourceNote {
       return isName(first) && areFrames(second);
     case 'uncaught':
       return isName(first) && areFrames(second) && isName(third);
+    case 'turn':
     case 'interrupted':
       return Number.isSafeInteger(first) && areFrames(second);
     case 'meanwhile':

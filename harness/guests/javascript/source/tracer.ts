@@ -24,6 +24,8 @@ export class Tracer {
   private readonly marks: Uint8Array;
   /** The last statement that each function ran in this step, by the function's line. The latest comes last. */
   private readonly trail = new Map<number, Frame>();
+  /** The statements that this step has reported. */
+  private readonly noted = new Set<number>();
   private hasResponded = false;
   private watchedLeft = 0;
   private readonly pinned = new WeakMap<object, Site | undefined>();
@@ -57,6 +59,7 @@ export class Tracer {
       this.define(hooks.ran, new Proxy({}, { set: (_, id) => this.ran(Number(id)) }));
     this.watchedLeft = watchedPerStep;
     this.trail.clear();
+    this.noted.clear();
   }
 
   /** The site of a request that is made now. Undefined unless the run is recorded. */
@@ -134,6 +137,9 @@ export class Tracer {
   private ran(id: number): true {
     const { frame, scope } = this.code.probes[id]!;
     this.marks[id] = 1;
+    // Nothing tells a guest that its step ends, so each statement is reported at once.
+    if (!this.noted.has(id) && !this.hasEnded) this.machine.note(['turn', 0, [frame]]);
+    this.noted.add(id);
     if (this.hasResponded) this.trail.clear();
     this.hasResponded = false;
     this.trail.delete(scope.line);

@@ -8,6 +8,7 @@ import ast
 import contextlib
 import contextvars
 import functools
+import itertools
 import sys
 import traceback
 from types import CodeType, FrameType
@@ -21,6 +22,8 @@ Frame = Tuple[str, int, str]
 Moment = Tuple[int, int]
 
 FRAMES_MAX = 10
+# As `turnLinesMax` in harness/contract/source.ts.
+TURN_LINES_MAX = 300
 # Beyond these functions of asyncio and socketserver, a stack only says who started the server.
 _SERVER_LOOPS = "_run_once", "_handle_request_noblock"
 # `http.server` calls these for every response.
@@ -31,6 +34,9 @@ _IS_FUNCTION = 1
 is_on = False
 _has_messages_on_stdout = False
 _statement_count = 0
+_trail_numbers = itertools.count()
+# By the number of a trail: the statements that it has run in this step, in the order in which each first ran.
+_turns: dict[int, dict[tuple[CodeType, int], None]] = {}
 # The debugger's: what to call with the frame, before the statement of this moment runs.
 stops: dict[Moment, Callable[[FrameType], None]] = {}
 
@@ -39,6 +45,7 @@ class _Trail:
     """What one thread, task or job of a pool has run."""
 
     def __init__(self, started_by: list[Frame]) -> None:
+        self.number = next(_trail_numbers)
         self.started_by = started_by
         # The calls behind the next write, if another thread made them.
         self.delegated: list[Frame] = []
@@ -93,6 +100,7 @@ def start(has_messages_on_stdout: bool) -> None:
     global is_on, _has_messages_on_stdout
     is_on, _has_messages_on_stdout = True, has_messages_on_stdout
     statements.watch(_on_statement)
+    kernel.before_step_ends.append(_note_turns)
     when_imported("asyncio", _follow_tasks)
     when_imported("concurrent.futures.thread", _follow_jobs)
 
@@ -132,6 +140,12 @@ def note_response() -> None:
         host.emit("note", ["handler", _trail().last_of_handler()])
 
 
+def _note_turns() -> None:
+    for number, places in _turns.items():
+        host.emit("note", ["turn", number, frames_of(places, TURN_LINES_MAX)])
+    _turns.clear()
+
+
 def note_output(stream: str) -> None:
     if _has_messages_on_stdout and stream == "stdout":
         note_response()
@@ -169,12 +183,12 @@ def started_here(run: Callable[[], object]) -> Callable[[], object]:
     return functools.partial(_run_on, _new_trail(), run)
 
 
-def frames_of(places: Iterable[tuple[CodeType, int]]) -> list[Frame]:
+def frames_of(places: Iterable[tuple[CodeType, int]], count_max: int = FRAMES_MAX) -> list[Frame]:
     return [
         (code.co_filename, line, "" if code.co_name.startswith("<") else code.co_name)
         for code, line in places
         if line and _is_written(code.co_filename)
-    ][:FRAMES_MAX]
+    ][:count_max]
 
 
 @functools.lru_cache(maxsize=None)
@@ -214,8 +228,11 @@ def _on_statement(frame: FrameType) -> None:
         stops.pop(moment)(frame)
     if _run_meanwhile:
         _note_running((code.co_filename, frame.f_lineno))
+    trail = _trail()
+    if code.co_flags & _IS_FUNCTION or code.co_name == "<module>":
+        _turns.setdefault(trail.number, {})[code, frame.f_lineno] = None
     if code.co_flags & _IS_FUNCTION and not code.co_name.endswith("__") and code.co_name not in _LOGGERS:
-        _trail().ran(code, frame.f_lineno, moment)
+        trail.ran(code, frame.f_lineno, moment)
 
 
 def _run_on(trail: _Trail, run: Callable[..., Any], /, *args: object, **options: object) -> Any:
