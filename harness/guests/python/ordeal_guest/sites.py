@@ -228,10 +228,12 @@ def _on_statement(frame: FrameType) -> None:
         stops.pop(moment)(frame)
     if _run_meanwhile:
         _note_running((code.co_filename, frame.f_lineno))
+    if code.co_name in _LOGGERS:
+        return
     trail = _trail()
     if code.co_flags & _IS_FUNCTION or code.co_name == "<module>":
         _turns.setdefault(trail.number, {})[code, frame.f_lineno] = None
-    if code.co_flags & _IS_FUNCTION and not code.co_name.endswith("__") and code.co_name not in _LOGGERS:
+    if code.co_flags & _IS_FUNCTION and not code.co_name.endswith("__"):
         trail.ran(code, frame.f_lineno, moment)
 
 
