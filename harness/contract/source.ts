@@ -69,6 +69,7 @@ export type Turn = readonly [node: string, timeNs: number, thread: number, path:
 export const turnLinesMax = 300;
 
 export interface Turns {
+  /** A function without a name has a number in its place, as in `<12>`. */
   readonly statements: readonly Place[];
   /** Each has indexes into `statements`, in the order in which they first ran. */
   readonly paths: readonly (readonly number[])[];
@@ -97,7 +98,7 @@ export interface SourceTrace {
 
 /** One thing that the program did on the way to a failure. */
 export interface KeyLine extends SendSite {
-  /** Such as `n1 caught TimeoutError`. */
+  /** Such as `n1 crashed with KeyError`. */
   readonly what: string;
 }
 

@@ -2,7 +2,7 @@
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { stallKind, type InternalFailure } from '../../harness/contract/results.ts';
 import type { Turn } from '../../harness/contract/source.ts';
-import type { NodeState, RaftField } from '../../harness/contract/trace.ts';
+import { traceEntriesMax, type NodeState, type RaftField } from '../../harness/contract/trace.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { mentions, type Transit } from '../messages/transit.ts';
 import type { Violation } from '../story/failedRun.ts';
@@ -13,8 +13,8 @@ import type { Timeline } from './timeline.ts';
 /** Some turns, and why they are of interest. */
 export type Occasion = { readonly turns: readonly Turn[] } & (
   | {
-      /** They responded to the offending operation, or ran during it, during an update of its key, or during an earlier read. */
-      readonly kind: 'response' | 'offending' | 'update' | 'read';
+      /** They responded to the offending operation, or ran during it or during one that it contradicts. */
+      readonly kind: 'response' | 'offending' | 'update';
       readonly operation: TimedOperation;
     }
   | {
@@ -25,7 +25,7 @@ export type Occasion = { readonly turns: readonly Turn[] } & (
       readonly value: Json;
     }
   /** They sent or received a message that names the key. */
-  | { readonly kind: 'carried'; readonly key: string }
+  | { readonly kind: 'carried' }
   /** They started a program whose nodes then sent nothing of their own accord. */
   | { readonly kind: 'silence' }
   /** They answered a kind of request that nodes seldom send, such as one for a vote, or received such an answer. */
@@ -36,11 +36,13 @@ export type Occasion = { readonly turns: readonly Turn[] } & (
 
 const lastNs = 2e9;
 /** Longer than the period of a usual timer. */
-const quietNs = 5e9;
+export const quietNs = 5e9;
 const operationsMax = 3;
 const exchangesMax = 6;
 /** A state is sampled a few turns after it has changed. */
 const turnsBeforeSample = 6;
+/** A reply this soon after a client's request is taken to serve it. */
+const promptNs = 5e6;
 /** Of all replies. */
 const rareShare = 0.3;
 
@@ -74,7 +76,7 @@ function aroundOperation(
 ): readonly Occasion[] {
   const { key } = offending.operation.invocation;
   const { startNs, endNs } = offending;
-  const during = (kind: 'offending' | 'update' | 'read', operation: TimedOperation): Occasion => ({
+  const during = (kind: 'offending' | 'update', operation: TimedOperation): Occasion => ({
     kind,
     operation,
     turns: timeline.between(operation.startNs, Math.min(operation.endNs, endNs)),
@@ -92,14 +94,9 @@ function aroundOperation(
   const lastUpdate = earlier.filter((one) => !isReading(one)).slice(-1);
   const updates = [...new Set([...witnesses, ...lastUpdate])].slice(0, operationsMax);
   const fromNs = Math.min(startNs, ...updates.map((one) => one.startNs));
-  // A test repeats a read until its deadline, and those repeats say nothing new.
-  const reads = earlier
-    .filter((one) => isRead(one) && one.startNs > fromNs && seenIn(one) !== seenIn(offending))
-    .slice(-operationsMax);
   return [
     ...own,
     ...updates.map((one) => during('update', one)),
-    ...reads.map((one) => during('read', one)),
     ...carrying(timeline, key, fromNs, endNs),
     { kind: 'restart', turns: timeline.restarts(fromNs, endNs) },
     ...whileWaiting(timeline, updates[0] ?? offending, startNs),
@@ -108,11 +105,6 @@ function aroundOperation(
 
 function isReading({ operation }: TimedOperation): boolean {
   return readNames.includes(operation.invocation.f);
-}
-
-function seenIn(read: TimedOperation): string {
-  const { node, value } = observationOf(read);
-  return JSON.stringify([node, value]);
 }
 
 function carrying(
@@ -125,7 +117,7 @@ function carrying(
   const turns = timeline.transits
     .filter((one) => one.sentNs >= fromNs && one.sentNs <= toNs && mentions(one, key))
     .flatMap((one) => [...timeline.at(one.from, one.sentNs), ...timeline.receiving(one, toNs)]);
-  return [{ kind: 'carried', key, turns: [...new Set(turns)] }];
+  return [{ kind: 'carried', turns: [...new Set(turns)] }];
 }
 
 /** What timers did while an update had time to spread. If they sent nothing, what matters is how they were set up. */
@@ -135,7 +127,8 @@ function whileWaiting(timeline: Timeline, update: TimedOperation, toNs: number):
   const recent = timeline.transits.filter(({ sentNs }) => sentNs > fromNs && sentNs <= toNs);
   const turns = timeline.unprompted(timeline.between(fromNs, toNs), ([, timeNs]) => timeNs);
   const background: Occasion = { kind: 'background', turns };
-  if (timeline.unprompted(recent, ({ sentNs }) => sentNs).length > 0) return [background];
+  const isCutShort = timeline.run.trace?.messages.length === traceEntriesMax;
+  if (isCutShort || timeline.unprompted(recent, ({ sentNs }) => sentNs).length > 0) return [background];
   const start = timeline.between(-1, toNs, observationOf(update).node).slice(0, 1);
   return [background, { kind: 'silence', turns: start }];
 }
@@ -192,7 +185,7 @@ function rareExchanges(timeline: Timeline, toNs: number): readonly Occasion[] {
   }
   const { operations } = timeline.run;
   const isForClient = ({ sentNs }: Transit): boolean =>
-    operations.some(({ startNs }) => startNs <= sentNs && sentNs <= startNs + 5e6);
+    operations.some(({ startNs }) => startNs <= sentNs && sentNs <= startNs + promptNs);
   const rare = [...byRoute.values()]
     .filter((all) => all.length < replies.length * rareShare)
     .map((all) => all.filter(({ sentNs }) => sentNs > 0).slice(-exchangesMax))

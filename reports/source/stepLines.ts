@@ -1,7 +1,6 @@
 /** Finds the program's lines behind each step of a story. A step whose line is in doubt gets none. */
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import type { Language } from '../../harness/contract/language.ts';
-import type { InternalFailure } from '../../harness/contract/results.ts';
 import type {
   Interruption,
   KeyLine,
@@ -13,8 +12,7 @@ import { atSteps, type Step } from '../messages/story.ts';
 import { sourceWords, type SourceWords } from './words.ts';
 
 export interface StepLine extends KeyLine {
-  /** `last` is what a node sent last before the cluster failed inside. */
-  readonly kind: 'sent' | 'handled' | 'responded' | 'last' | 'interrupted' | SourcedError['kind'];
+  readonly kind: 'sent' | 'handled' | 'responded' | 'interrupted' | SourcedError['kind'];
 }
 
 /** An adapter may take a few turns of its event loop to complete an operation. */
@@ -25,7 +23,6 @@ const interruptionsPerStepMax = 2;
 export function linesOfSteps(
   source: SourceTrace,
   steps: readonly Step[],
-  failure: InternalFailure | undefined,
   language: Language = 'en',
 ): readonly (readonly StepLine[])[] {
   const words = sourceWords[language];
@@ -34,31 +31,32 @@ export function linesOfSteps(
   return steps.map((step, at) => {
     const own = errors.filter((one) => one.step === at).map(({ recorded }) => errorLine(recorded, words));
     const ofErrors = distinct(own).slice(-errorsPerStepMax);
-    if (step.kind !== 'failure' || failure === undefined)
-      return [
-        ...arrowLines(source, step, words),
-        ...handlerLines(source, step, steps, words),
-        ...interruptions[at]!,
-        ...ofErrors,
-      ];
-    return ofErrors.some(({ kind }) => kind === 'crashed')
-      ? ofErrors
-      : [...lastLines(source, failure, words), ...ofErrors];
+    return [
+      ...arrowLines(source, step, words),
+      ...handlerLines(source, step, steps, words),
+      ...interruptions[at]!,
+      ...ofErrors,
+    ];
   });
 }
 
 /** Keeps the last of those with the same places. */
-export function distinct(lines: readonly StepLine[]): readonly StepLine[] {
+function distinct(lines: readonly StepLine[]): readonly StepLine[] {
   return [...new Map(lines.map((one) => [JSON.stringify([one.calls, one.before]), one])).values()];
 }
 
-function errorLine({ kind, node, error, places }: SourcedError, words: SourceWords): StepLine {
+export function errorLine({ kind, node, error, places }: SourcedError, words: SourceWords): StepLine {
   return {
     kind,
     what: `${node} ${words[kind]} ${error}`,
     calls: places,
     before: [],
   };
+}
+
+export function interruptionLine({ node, places, meanwhile }: Interruption, words: SourceWords): StepLine {
+  const what = `${node} ${words.interrupted} (${words.meanwhile[meanwhile ?? 'other-lines']})`;
+  return { kind: 'interrupted', what, calls: places, before: [] };
 }
 
 /** For each step. Only those during which another thread ran the same assignment, or, if there are none, ran at all. */
@@ -71,12 +69,8 @@ function interruptionLines(
   const hasSame = inStory.some(({ recorded }) => recorded.meanwhile === 'same-assignment');
   const meanwhile = hasSame ? 'same-assignment' : 'other-lines';
   const shown = inStory.filter(({ recorded }) => recorded.meanwhile === meanwhile);
-  const lineOf = ({ node, places }: Interruption): StepLine => {
-    const what = `${node} ${words.interrupted} (${words.meanwhile[meanwhile]})`;
-    return { kind: 'interrupted', what, calls: places, before: [] };
-  };
   return steps.map((_, at) => {
-    const own = shown.filter(({ step }) => step === at).map(({ recorded }) => lineOf(recorded));
+    const own = shown.filter(({ step }) => step === at).map(({ recorded }) => interruptionLine(recorded, words));
     return distinct(own).slice(-interruptionsPerStepMax);
   });
 }
@@ -138,17 +132,4 @@ function onlySite(candidates: readonly { readonly site: number }[]): number | un
 function hasContent(message: Json, content: Json | undefined): boolean {
   const text = JSON.stringify(content);
   return JSON.stringify(message) === text || JSON.stringify(fieldsOf(message)['body']) === text;
-}
-
-/** The reply to the message that broke an invariant is still on its way, so no other step has it. */
-function lastLines(
-  { sites, messages }: SourceTrace,
-  { node, explanation, timeNs }: InternalFailure,
-  words: SourceWords,
-): readonly StepLine[] {
-  const nodes = new Set([node, ...(explanation.match(/\bn\d+\b/g) ?? [])]);
-  return [...nodes].flatMap((from) => {
-    const last = messages.findLast((one) => one.from === from && one.sentNs <= timeNs);
-    return last === undefined ? [] : [{ kind: 'last', what: `${from} ${words.last}`, ...sites[last.site]! }];
-  });
 }

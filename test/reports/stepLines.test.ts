@@ -19,7 +19,7 @@ describe('the lines of a request between nodes', () => {
       errors: [],
       excerpts: [],
     };
-    return linesOfSteps(source, steps, undefined).map((lines) => lines.map(({ what }) => what));
+    return linesOfSteps(source, steps).map((lines) => lines.map(({ what }) => what));
   }
 
   it('include its handler, unless the reply is a step too', () => {
@@ -34,7 +34,7 @@ describe('the lines of a request between nodes', () => {
         return { node: 'n2', timeNs: 5, places, ...(meanwhile && { meanwhile }) };
       });
       const source = { sites: [], messages: [], responses: [], errors: [], excerpts: [], interruptions };
-      return linesOfSteps(source, [request], undefined)[0]!.map(
+      return linesOfSteps(source, [request])[0]!.map(
         ({ what, calls }) => `${calls[0]!.line}: ${what}`,
       );
     };

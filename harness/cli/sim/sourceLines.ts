@@ -1,20 +1,11 @@
-/** Prints places in a user's program: those behind a failure, and those that a campaign never reached. */
+/** Prints the places in a user's program that a campaign never reached. */
 import { visible } from '../../../reports/data/text.ts';
-import { siteText } from '../../../reports/source/places.ts';
 import type { Language } from '../../contract/language.ts';
-import type { KeyLine, NeverRan } from '../../contract/source.ts';
+import type { NeverRan } from '../../contract/source.ts';
 import { simWords } from './words.ts';
 
 /** `--json` has all. */
-const shown = { places: 3, files: 5, ranges: 12 };
-
-export function sourceLines(lines: readonly KeyLine[], language: Language): readonly string[] {
-  if (lines.length === 0) return [];
-  return [
-    simWords[language].source.heading,
-    ...new Set(lines.map((line) => `  ${visible(line.what)} ${siteText(line, shown.places, language)}`)),
-  ];
-}
+const shown = { files: 5, ranges: 12 };
 
 export function neverRanLines(files: readonly NeverRan[], language: Language): readonly string[] {
   const words = simWords[language].source;

@@ -34,7 +34,7 @@ import { unstyled } from '../wrap.ts';
 import { behavedLines, notInjectedLines, testedLines, untestedLines } from './account.ts';
 import { measuredLines } from './traffic.ts';
 import { replayHeadline, triedLines } from './tried.ts';
-import { neverRanLines, sourceLines } from './sourceLines.ts';
+import { neverRanLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
 
 const crashLengthMax = 120;
@@ -278,7 +278,6 @@ function storedLines(failure: SimFailure, { replay }: SimResult, language: Langu
       ...(stored.steps ?? []),
       ...details,
       ...(diagnosis === undefined ? mistakeLines(test, language) : []),
-      ...sourceLines(stored.lines ?? [], language),
       eventsLine(runPaths(folder).events, language),
       reportLine(runPaths(folder).report, language),
       commandLine('replay', repro, language),

@@ -24,7 +24,6 @@ import {
   seedCommandLines,
   whyUnknown,
 } from './summary.ts';
-import { sourceLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
 
 const generalCaveats: ReadonlySet<string> = new Set(['fell-back', 'native-blind-spots']);
@@ -95,12 +94,11 @@ function failureLines(
   language: Language,
 ): readonly string[] {
   const words = simWords[language].campaign;
-  const { diagnosis, lines = [] } = first.shrunk ?? first.unshrunk ?? {};
+  const { diagnosis } = first.shrunk ?? first.unshrunk ?? {};
   return [
     ...(diagnosis === undefined
       ? [`${first.kind}: ${first.explanation}`, ...mistakeLines(test, language)]
       : diagnosisLines(diagnosis)),
-    ...sourceLines(lines, language),
     ...(seeds > 1 ? [words.failed(failures.length, seeds)] : []),
     ...(first.folder === undefined ? [] : [reportLine(runPaths(first.folder).report, language)]),
   ];

@@ -65,7 +65,6 @@ const english = {
     finalReads: 'followed by the final reads',
   },
   source: {
-    heading: 'In the program:',
     allRan: (all: number): string => `all ${plural(all, 'statement')} ran`,
     neverRan: (count: number, all: number): string => `${count} of ${plural(all, 'statement')} never ran`,
     listsAll: '--json lists all',
@@ -167,7 +166,6 @@ const spanish: typeof english = {
     finalReads: 'más las lecturas finales',
   },
   source: {
-    heading: 'En el programa:',
     allRan: (all) => `se ejecutaron todas las sentencias (${all})`,
     neverRan: (count, all) => `${count} de ${pluralEs(all, 'sentencia')} sin ejecutar`,
     listsAll: '--json las muestra todas',

@@ -138,7 +138,10 @@ export class Tracer {
     const { frame, scope } = this.code.probes[id]!;
     this.marks[id] = 1;
     // Nothing tells a guest that its step ends, so each statement is reported at once.
-    if (!this.noted.has(id) && !this.hasEnded) this.machine.note(['turn', 0, [frame]]);
+    if (!this.noted.has(id) && !this.hasEnded) {
+      const name = scope.name === '' && scope.line !== 0 ? `<${scope.line}>` : scope.name;
+      this.machine.note(['turn', 0, [[frame[0], frame[1], name]]]);
+    }
     this.noted.add(id);
     if (this.hasResponded) this.trail.clear();
     this.hasResponded = false;
