@@ -96,7 +96,8 @@ export class SourceRecorder {
   ran(node: string, thread: number, places: readonly Place[]): void {
     if (places.length === 0 || this.turns.length >= traceEntriesMax) return;
     const timeNs = this.nowNs();
-    if (this.open?.node !== node || this.open.thread !== thread || this.open.timeNs !== timeNs) this.endTurn();
+    if (this.open?.node !== node || this.open.thread !== thread || this.open.timeNs !== timeNs)
+      this.endTurn();
     this.open ??= { node, timeNs, thread, statements: new Set() };
     for (const place of places) {
       const index = this.statements.indexOf(place);

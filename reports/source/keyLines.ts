@@ -14,11 +14,21 @@ interface TracedRun extends SimTrace {
   readonly config: RunConfig;
 }
 
-export function keyLinesOf(trace: TracedRun, results: Results, language: Language = 'en'): readonly KeyLine[] {
+export function keyLinesOf(
+  trace: TracedRun,
+  results: Results,
+  language: Language = 'en',
+): readonly KeyLine[] {
   if (trace.source === undefined) return [];
   const { history, config } = trace;
   const failure = results.internalFailure;
-  const run = { ...historyDataOf(history, undefined, failure?.timeNs, language), history, config, results, trace };
+  const run = {
+    ...historyDataOf(history, undefined, failure?.timeNs, language),
+    history,
+    config,
+    results,
+    trace,
+  };
   // A crash or a broken invariant ends the run, and is its failure.
   const isEnded = failure !== undefined && failure.kind !== stallKind;
   return functionsBehind(run, isEnded ? undefined : anomaliesOf(run)[0], language);

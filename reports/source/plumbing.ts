@@ -33,7 +33,9 @@ export function plumbingIn(sites: readonly SendSite[]): (place: Place) => boolea
   return (place) => {
     const name = functionOf(place);
     const isThin = (lines.get(name)?.size ?? 0) <= sendingLinesMax;
-    return frameworks.has(place.file) || (isThin && (isShared(callers.get(name)) || isShared(makers.get(name))));
+    return (
+      frameworks.has(place.file) || (isThin && (isShared(callers.get(name)) || isShared(makers.get(name))))
+    );
   };
 }
 

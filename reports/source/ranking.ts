@@ -133,9 +133,11 @@ function ranked(
   occasions: readonly Occasion[],
   countMax: number,
 ): readonly RankedFunction[] {
-  const evidence = occasions.map(
-    (occasion): Evidence => ({ occasion, shares: spectrum.sharesOf(occasion), weight: weights[occasion.kind] }),
-  );
+  const evidence = occasions.map((occasion): Evidence => ({
+    occasion,
+    shares: spectrum.sharesOf(occasion),
+    weight: weights[occasion.kind],
+  }));
   const left = new Set(evidence.flatMap(({ shares }) => [...shares.keys()]));
   const chosen: RankedFunction[] = [];
   while (chosen.length < countMax && left.size > 0) {

@@ -64,6 +64,9 @@ function contextOf(occasion: Occasion, language: Language): string | undefined {
     return words.during(describeRequest(operation, language) + onKey);
   }
   if ('field' in occasion)
-    return words.beforeState(occasion.node, `${truncated(occasion.field, 30)} ${visibleJson(occasion.value, 40)}`);
+    return words.beforeState(
+      occasion.node,
+      `${truncated(occasion.field, 30)} ${visibleJson(occasion.value, 40)}`,
+    );
   return occasion.kind === 'background' ? words.unasked : undefined;
 }

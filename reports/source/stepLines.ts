@@ -70,7 +70,9 @@ function interruptionLines(
   const meanwhile = hasSame ? 'same-assignment' : 'other-lines';
   const shown = inStory.filter(({ recorded }) => recorded.meanwhile === meanwhile);
   return steps.map((_, at) => {
-    const own = shown.filter(({ step }) => step === at).map(({ recorded }) => interruptionLine(recorded, words));
+    const own = shown
+      .filter(({ step }) => step === at)
+      .map(({ recorded }) => interruptionLine(recorded, words));
     return distinct(own).slice(-interruptionsPerStepMax);
   });
 }

@@ -12,6 +12,7 @@ import { markUnits } from './marks.ts';
 import { modelUnits } from './models.ts';
 import { areas } from './mutation/areas.ts';
 import { mutationUnits } from './mutation/units.ts';
+import { namedFunctionUnits } from './namedFunctions.ts';
 import { nativeUnits } from './native.ts';
 import { newestUnits } from './newest.ts';
 import { inventoryUnits, patroniUnit } from './ownTests.ts';
@@ -74,6 +75,7 @@ export const kinds: readonly Kind[] = [
     units: pairUnits,
     folders: ['harness/grading/units', 'harness/directed/units'],
   },
+  { module: 'test/long/namedFunctions.ts', units: namedFunctionUnits, folders: ['reports/source'] },
   { module: 'test/long/power.ts', units: powerUnits, folders: ['harness/runtime/power'] },
   { module: 'test/long/models.ts', units: modelUnits, folders: ['nodes', 'workloads'] },
   { module: 'test/long/planted.ts', units: plantedUnits, folders: ['nodes'] },

@@ -34,9 +34,7 @@ describe('the lines of a request between nodes', () => {
         return { node: 'n2', timeNs: 5, places, ...(meanwhile && { meanwhile }) };
       });
       const source = { sites: [], messages: [], responses: [], errors: [], excerpts: [], interruptions };
-      return linesOfSteps(source, [request])[0]!.map(
-        ({ what, calls }) => `${calls[0]!.line}: ${what}`,
-      );
+      return linesOfSteps(source, [request])[0]!.map(({ what, calls }) => `${calls[0]!.line}: ${what}`);
     };
     assert.deepEqual(shownOf(undefined, 'other-lines'), ['2: n2 had a thread interrupted (another ran)']);
     assert.deepEqual(shownOf('same-assignment', 'other-lines'), [

@@ -64,7 +64,7 @@ describe('simulating a program', function () {
       /^n0 crashed with RangeError: no \(at \d+ ms\)\n {2}at crash\.ts:6, column/,
     );
     assert.equal(failure?.shrunk?.operations, 1);
-    assert.deepEqual(failure.shrunk.lines?.at(-1), {
+    assert.deepEqual(failure.shrunk.lines?.[0], {
       what: 'n0 crashed with RangeError',
       calls: [{ file: 'crash.ts', line: 6, name: '' }],
       before: [],

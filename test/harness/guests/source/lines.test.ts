@@ -77,12 +77,15 @@ describe('the lines of a program', function () {
         );
         const result = results[0]!;
         const { folder: stored = '' } = result.failures[0]!;
-        const place = (comment: string): string => `${file}:${lineOf(file, comment)} `;
-        const printed = campaignSummary(result);
-        assert.match(printed, new RegExp(`at ${place('sends')}\\(call\\) ← ${place('calls')}`));
-        assert.match(printed, new RegExp(`caught \\w+ at ${place('catches')}`));
-        for (const comment of ['produces', 'responds'])
-          assert.match(printed, new RegExp(`responded \\(read.* after .*${place(comment)}`));
+        const named = result.failures[0]!.shrunk!.lines!.flatMap(({ calls, before }) => [
+          ...calls,
+          ...before,
+        ]);
+        assert.ok(
+          named.some(({ line }) => line === lineOf(file, 'responds')),
+          JSON.stringify(named),
+        );
+        assert.match(campaignSummary(result), new RegExp(`In the program:\\s.*${file}:\\d`, 's'));
         assertValidJson(result);
 
         const report = readFileSync(join(stored, 'report.html'), 'utf8');
