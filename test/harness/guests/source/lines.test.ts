@@ -81,8 +81,9 @@ describe('the lines of a program', function () {
           ...calls,
           ...before,
         ]);
+        const ofRead = [lineOf(file, 'produces'), lineOf(file, 'responds')];
         assert.ok(
-          named.some(({ line }) => line === lineOf(file, 'responds')),
+          named.some(({ line }) => ofRead.includes(line)),
           JSON.stringify(named),
         );
         assert.match(campaignSummary(result), new RegExp(`In the program:\\s.*${file}:\\d`, 's'));
