@@ -14,6 +14,7 @@ import { enteredText, markDigits } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 
 interface Column {
+  readonly id: string;
   readonly title: Text;
   /** As graded in any one submission. */
   readonly items: readonly ItemGrade[];
@@ -22,7 +23,10 @@ interface Column {
 /** Sorts withheld points apart from zeros. */
 const unknownRank = -1;
 
-const columnOf = (item: ItemGrade): Column => ({ title: item.title, items: [item] });
+/** A longer title is a sentence. The columns are then headed by their ids, and the titles follow the table. */
+const headingLengthMax = 32;
+
+const columnOf = (item: ItemGrade): Column => ({ id: item.id, title: item.title, items: [item] });
 
 /** An item outside the units has a column of its own. */
 function unitsOf(items: readonly ItemGrade[]): readonly Column[] {
@@ -30,7 +34,7 @@ function unitsOf(items: readonly ItemGrade[]): readonly Column[] {
     const { unit } = item;
     if (unit === undefined) return columnOf(item);
     const own = items.filter((other) => other.unit?.id === unit.id);
-    return own[0] === item ? { title: unit.title, items: own } : [];
+    return own[0] === item ? { id: unit.id, title: unit.title, items: own } : [];
   });
 }
 
@@ -69,59 +73,83 @@ function Table({
 }: Part & { readonly columns: readonly Column[]; readonly hasScore: boolean }): JSX.Element {
   const { submissions, words, language } = part;
   const hasEntered = hasScore && submissions.some((grade) => enteredText(grade, language) !== undefined);
-  const heading = (text: string): JSX.Element => (
-    <button type="button" title={words.class.sort}>
+  const hasSentences = columns.some(({ title }) => textIn(title, language).length > headingLengthMax);
+  const heading = (text: string, title = words.class.sort): JSX.Element => (
+    <button type="button" title={title}>
       {visible(text, 200)}
     </button>
   );
   return (
-    <div class="scroll">
-      <table class="matrix">
-        <thead>
-          <tr>
-            <th scope="col">{heading(words.class.submission)}</th>
-            {hasEntered && <th scope="col">{heading(decisionWords(language).entered)}</th>}
-            {hasScore && <th scope="col">{heading(words.class.score)}</th>}
-            {columns.map(({ title, items }, at) => (
-              <th key={at} scope="col">
-                {heading(textIn(title, language))}
-                <small>{words.class.outOf(sumOf(items, 'max'))}</small>
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {submissions.map((grade) => (
-            <tr key={grade.name}>
-              <th scope="row">
-                <a href={pageOf(grade)}>{visible(grade.student ?? grade.name, 60)}</a>
-                {hasScore && <Copies grade={grade} words={words} />}
-              </th>
-              {hasEntered && <Entered {...part} grade={grade} />}
-              {hasScore && (
-                <td data-value={grade.needsPerson ? unknownRank : grade.score}>
-                  <b>{grade.needsPerson ? '?' : words.number(grade.score)}</b> / {words.number(grade.max)}
-                  {(grade.decision ?? grade.penalty) && ' *'}
-                </td>
-              )}
-              {columns.map((column, at) => (
-                <Points key={at} {...part} grade={grade} items={itemsIn(column, grade)} />
+    <>
+      <div class="scroll">
+        <table class="matrix">
+          <thead>
+            <tr>
+              <th scope="col">{heading(words.class.submission)}</th>
+              {hasEntered && <th scope="col">{heading(decisionWords(language).entered)}</th>}
+              {hasScore && <th scope="col">{heading(words.class.score)}</th>}
+              {columns.map(({ id, title, items }, at) => (
+                <th key={at} scope="col">
+                  {hasSentences
+                    ? heading(id, visible(textIn(title, language), 200))
+                    : heading(textIn(title, language))}
+                  <small>{words.class.outOf(sumOf(items, 'max'))}</small>
+                </th>
               ))}
             </tr>
-          ))}
-        </tbody>
-        <tfoot>
-          <tr>
-            <th scope="row">{words.class.passed}</th>
-            {hasEntered && <td />}
-            {hasScore && <td />}
-            {columns.map((column, at) => (
-              <td key={at}>{passRate(column, submissions)}</td>
+          </thead>
+          <tbody>
+            {submissions.map((grade) => (
+              <tr key={grade.name}>
+                <th scope="row">
+                  <a href={pageOf(grade)}>{visible(grade.student ?? grade.name, 60)}</a>
+                  {hasScore && <Copies grade={grade} words={words} />}
+                </th>
+                {hasEntered && <Entered {...part} grade={grade} />}
+                {hasScore && (
+                  <td data-value={grade.needsPerson ? unknownRank : grade.score}>
+                    <b>{grade.needsPerson ? '?' : words.number(grade.score)}</b> / {words.number(grade.max)}
+                    {(grade.decision ?? grade.penalty) && ' *'}
+                  </td>
+                )}
+                {columns.map((column, at) => (
+                  <Points key={at} {...part} grade={grade} items={itemsIn(column, grade)} />
+                ))}
+              </tr>
             ))}
-          </tr>
-        </tfoot>
-      </table>
-    </div>
+          </tbody>
+          <tfoot>
+            <tr>
+              <th scope="row">{words.class.passed}</th>
+              {hasEntered && <td />}
+              {hasScore && <td />}
+              {columns.map((column, at) => (
+                <td key={at}>{passRate(column, submissions)}</td>
+              ))}
+            </tr>
+          </tfoot>
+        </table>
+      </div>
+      {hasSentences && <Titles columns={columns} language={language} />}
+    </>
+  );
+}
+
+function Titles({
+  columns,
+  language,
+}: {
+  readonly columns: readonly Column[];
+  readonly language: string;
+}): JSX.Element {
+  return (
+    <dl class="titles">
+      {columns.map(({ id, title }) => (
+        <div key={id}>
+          <dt>{visible(id, 60)}</dt> <dd>{visible(textIn(title, language), 200)}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }
 

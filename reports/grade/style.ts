@@ -38,6 +38,10 @@ figure{margin:.8rem 0}
 .mistakes{margin:0;padding-left:1.4rem}
 .mistakes li+li{margin-top:12px}
 .mistakes p{margin:2px 0}
+.titles{margin:10px 0;columns:24rem;font-size:.85rem;color:var(--muted)}
+.titles div{break-inside:avoid;padding:1px 0}
+.titles dt,.columns dd{display:inline;margin:0}
+.titles dt{color:var(--ink);font-weight:600}
 .matrix th,.matrix td{padding:5px 12px 5px 0}
 .matrix th{white-space:normal}
 .matrix td{white-space:nowrap}
