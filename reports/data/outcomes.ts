@@ -24,7 +24,7 @@ export function shownOutcomeOf({
 type ByOutcome = ByLanguage<Readonly<Record<ShownOutcome, string>>>;
 
 export const outcomeNames: ByOutcome = {
-  en: { ok: 'ok', mismatch: 'refused', fail: 'fail', info: 'info', open: 'open' },
+  en: { ok: 'ok', mismatch: 'refused', fail: 'failed', info: 'unknown', open: 'open' },
   es: { ok: 'ok', mismatch: 'rechazada', fail: 'fallida', info: 'incierta', open: 'pendiente' },
 };
 

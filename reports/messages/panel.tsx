@@ -78,8 +78,8 @@ export function violationStory(
   const story = storyOf(run, selection, trace ?? {});
   if (story.lanes.length === 0) return null;
   const words = texts[view.language ?? 'en'];
-  // A failure inside the cluster has no other counterexample.
-  const isOpen = view.results.internalFailure !== undefined;
+  // A failure inside the cluster has no other counterexample, and a shrunk run is told in a few steps.
+  const isOpen = view.results.internalFailure !== undefined || (view.trace !== undefined && isShortRun(view));
   return (
     <Panel id="story" title={words.violation} gist={words.gist(story.steps.length)} isOpen={isOpen}>
       <Stepped {...{ view, story, selection, trace, faults }}>

@@ -22,11 +22,11 @@ const english: readonly Entry[] = [
     'The operation’s condition was false, as when a cas finds another value, so it changed nothing. That is normal when clients compete. The history records it as fail.',
   ],
   [
-    'fail',
+    'failed (fail)',
     'The operation did not take effect: the node rejected it, or it was a read that timed out or got an error.',
   ],
   [
-    'info',
+    'unknown (info)',
     'The outcome is unknown, for example after a timeout. The operation may take effect at any later time, or never, so the client continues under a new process number.',
   ],
   [
