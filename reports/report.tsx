@@ -5,7 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { ByLanguage } from '../harness/contract/language.ts';
-import { isAssumed, stallKind } from '../harness/contract/results.ts';
+import { isAssumed } from '../harness/contract/results.ts';
 import { describeTarget } from '../harness/contract/target.ts';
 import { behaviourStyle } from './behaviour/style.ts';
 import { anomaliesOf } from './data/anomalies.ts';
@@ -80,9 +80,7 @@ export function renderPage(
   const { results, language = 'en' } = view;
   const anomalies = anomaliesOf(view);
   const explanation =
-    results.valid === false && (!results.internalFailure || results.internalFailure.kind === stallKind)
-      ? explainFirst(languages[language], results, anomalies, view)
-      : undefined;
+    results.valid === false ? explainFirst(languages[language], results, anomalies, view) : undefined;
   const faults = faultPlotsOf(
     [...plannedFaults.map((name) => visible(name, 40)), ...view.bands.map(({ fault }) => fault)],
     language,
@@ -91,7 +89,7 @@ export function renderPage(
   const isChecked = results.problem === undefined;
   const isRun = runPanels !== undefined;
   const isViolated = anomalies.length > 0 || results.internalFailure !== undefined;
-  const leading = explanation || isAssumed(results) ? anomalies[0] : undefined;
+  const leading = explanation?.checkers.length || isAssumed(results) ? anomalies[0] : undefined;
   const violationNs = leading?.timeNs ?? results.internalFailure?.timeNs;
   const story = isViolated ? violationStory(view, anomalies[0], faults) : null;
   const slowest = isChecked && !isViolated ? slowestStory(view, faults) : null;

@@ -65,13 +65,3 @@ export function linesOfPart({ label, text }: Row): readonly string[] {
   if (items.length === 0) return [`${label}: ${first}.`];
   return [`${label}: ${first}`.trimEnd(), ...items.map((item) => `  ${item}`)];
 }
-
-/** The rows that follow the description, in the order in which they are shown. */
-export function rowsOf({
-  rows,
-  situation,
-  faults,
-  lostWrite,
-}: Pick<Explanation, 'rows' | 'situation' | 'faults' | 'lostWrite'>): readonly Row[] {
-  return [...rows, situation, faults, lostWrite].filter((row) => row !== undefined);
-}

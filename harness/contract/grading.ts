@@ -2,6 +2,7 @@
  * The types of grading. A rubric lists what is tested and what it is worth; a gradebook records the results.
  * Grades follow from the rubric and the trials alone (grading/scoring/mark.ts).
  */
+import type { Part, Row } from './explanation.ts';
 import type { Disturbance } from './disturbance.ts';
 import type { EnteredMark, MarkChange, NotEntered } from './enteredMark.ts';
 import type { Guarantee } from './guarantee.ts';
@@ -182,8 +183,8 @@ export interface GradedTrial extends Coded {
   readonly disturbances?: readonly Disturbance[];
   /** Found when it ended. Absent if there are none. */
   readonly doubts?: readonly Doubt[];
-  /** For a violation, by language: the broken guarantee, the likely cause and the fix. */
-  readonly advice?: Readonly<Record<string, readonly { readonly label: string; readonly text: string }[]>>;
+  /** By language: the parts of the failure's account, apart from `why`. Earlier releases stored no kinds. */
+  readonly advice?: Readonly<Record<string, readonly (Row & Partial<Pick<Part, 'kind'>>)[]>>;
   readonly problem?: Problem;
   /** The command that reproduces it on another machine. */
   readonly repeat: string;

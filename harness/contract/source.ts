@@ -49,6 +49,16 @@ export interface SourcedError {
   readonly places: readonly Place[];
 }
 
+/** An exception that ended a thread, a task or a callback, but not the node. The program need not have printed it. */
+export interface UncaughtError {
+  readonly node: string;
+  readonly timeNs: number;
+  readonly error: string;
+  readonly message: string;
+  /** Such as `node.py:12`. Empty if it is unknown. */
+  readonly place: string;
+}
+
 /** What the node's other threads ran of the program while one was interrupted. An assignment to a local does not count as one. */
 export type Meanwhile = 'same-assignment' | 'other-lines';
 
@@ -91,6 +101,7 @@ export interface SourceTrace {
   readonly messages: readonly SourcedMessage[];
   readonly responses: readonly SourcedResponse[];
   readonly errors: readonly SourcedError[];
+  readonly uncaught?: readonly UncaughtError[];
   readonly interruptions?: readonly Interruption[];
   readonly turns?: Turns;
   readonly excerpts: readonly Excerpt[];

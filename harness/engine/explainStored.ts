@@ -1,10 +1,13 @@
-/** Explains a run's violation from everything in its folder, as its report does. */
-import { explainRun } from '../../reports/story/explanation.ts';
+/** Explains a run's failure from everything in its folder, as its report does. */
+import { errorsOfRun, explainRun } from '../../reports/story/explanation.ts';
+import type { Recorded } from '../../reports/story/failedRun.ts';
+import { historyDataOf } from '../../reports/data/view.ts';
 import type { Sentences } from '../../reports/story/sentences.ts';
 import { orElse } from '../base/orElse.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
-import type { Explanation } from '../contract/explanation.ts';
+import type { Explanation, Row } from '../contract/explanation.ts';
+import type { InternalFailure, Results } from '../contract/results.ts';
 import type { SimTrace } from '../contract/trace.ts';
 import { directedTestNamed } from '../directed/index.ts';
 import { readStates, runPaths } from '../store/runFolder.ts';
@@ -12,20 +15,36 @@ import { storedText } from '../store/storedFile.ts';
 import { messagesIn } from './messageLog.ts';
 import { outputIn } from './nodeOutput.ts';
 
-/** Undefined if the run has no violation. A missing file only leaves the explanation shorter. */
+/** Undefined if the run did not fail. A missing file only leaves the explanation shorter. */
 export function explainStored(
   sentences: Sentences,
   folder: string,
   history: readonly Op[],
   results: Parameters<typeof explainRun>[2],
   trace?: SimTrace,
+  brokenInvariant?: InternalFailure,
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
+  return explainRun(sentences, history, results, { ...recordedIn(folder, trace), brokenInvariant });
+}
+
+/** The program's errors in a run that has no verdict. */
+export function errorsOfStored(
+  { language }: Sentences,
+  folder: string,
+  history: readonly Op[],
+  results: Results,
+  trace?: SimTrace,
+): Row | undefined {
+  return errorsOfRun({ ...historyDataOf(history), ...recordedIn(folder, trace), history, results }, language);
+}
+
+function recordedIn(folder: string, trace: SimTrace | undefined): Recorded {
   const paths = runPaths(folder);
   const config = orElse(() => JSON.parse(storedText(paths.config)) as RunConfig, undefined);
   const mistake = directedTestNamed(config?.test ?? '')?.mistake;
   const messages = trace ? undefined : messagesIn(paths.messages);
   const states = trace ? undefined : readStates(folder);
   const outputOf = outputIn(paths.nodes);
-  return explainRun(sentences, history, results, { config, mistake, messages, trace, states, outputOf });
+  return { config, mistake, messages, trace, states, outputOf };
 }

@@ -16,9 +16,7 @@ const slackNs = 250e6;
 /** Limits on the lines shown, and on the bytes read to find them. */
 const linesMax = 20;
 const bytesMax = 8 * 1024;
-/** Enough for a traceback, and for the access log that follows it until a test ends. */
-const tailBytesMax = 64 * 1024;
-/** How much of a node's stderr is searched for exceptions. */
+/** How much of a node's log is searched for exceptions. */
 const searchedBytesMax = 4 * 2 ** 20;
 
 interface SizeSample {
@@ -79,7 +77,7 @@ export function outputIn(folder: string): (node: string) => string {
   return (node) => {
     if (!foldersIn(folder).includes(node)) return '';
     return streams
-      .map((stream) => textBefore(join(folder, node, `${stream}.log`), Infinity, tailBytesMax))
+      .map((stream) => textBefore(join(folder, node, `${stream}.log`), Infinity, searchedBytesMax))
       .join('\n');
   };
 }

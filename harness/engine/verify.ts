@@ -1,7 +1,7 @@
 /** `verify`: a test file as an assertion, for any test runner. The library loads this file, so it must stay small. */
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Interrupted } from '../contract/exit.ts';
-import { rowsOf, type Explanation } from '../contract/explanation.ts';
+import { linesOfPart, partsOf, type Explanation, type StoredExplanation } from '../contract/explanation.ts';
 import type { RunProgress, RunResult, RunTestOptions } from '../contract/runOptions.ts';
 import { withoutInvariantWarning } from '../results/invariantWarning.ts';
 import { runTest } from './runTest.ts';
@@ -75,12 +75,8 @@ export function pathOf(file: string | URL): string {
   return String(file).startsWith('file:') ? fileURLToPath(String(file)) : String(file);
 }
 
-export function detailsOf(
-  explanation: Pick<Explanation, 'what' | 'invariant' | 'rows' | 'situation' | 'faults'>,
-): readonly string[] {
-  const { what, invariant } = explanation;
-  const rows = rowsOf(explanation).map(({ label, text }) => `${label}: ${text}.`);
-  return invariant === undefined ? [what, ...rows] : [what, invariant, ...rows];
+export function detailsOf(explanation: StoredExplanation): readonly string[] {
+  return partsOf(explanation).flatMap(linesOfPart);
 }
 
 export function indented(text: string): string {

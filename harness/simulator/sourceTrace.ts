@@ -13,12 +13,14 @@ import {
   type SourceTrace,
   type StatementMoment,
   type Turn,
+  type UncaughtError,
 } from '../contract/source.ts';
 import { traceEntriesMax } from '../contract/trace.ts';
 
 /** Programs have a few dozen. */
 const sitesMax = 2000;
 const errorsMax = 10_000;
+const uncaughtMax = 1000;
 const statementsMax = 20_000;
 const pathsMax = 5000;
 
@@ -60,6 +62,7 @@ export class SourceRecorder {
   private readonly messages: SourcedMessage[] = [];
   private readonly responses: SourcedResponse[] = [];
   private readonly errors: SourcedError[] = [];
+  private readonly uncaught: UncaughtError[] = [];
   private readonly interruptions: Interruption[] = [];
   /** By node and thread: the index of its latest interruption. */
   private readonly interruptedThreads = new Map<string, number>();
@@ -74,13 +77,25 @@ export class SourceRecorder {
 
   /** Undefined if no line is known, as for a reference model. */
   recorded(): SourceTrace | undefined {
-    const { sites, messages, responses, errors, interruptions, statements, paths, turns, excerpts } = this;
+    const {
+      sites,
+      messages,
+      responses,
+      errors,
+      uncaught,
+      interruptions,
+      statements,
+      paths,
+      turns,
+      excerpts,
+    } = this;
     if (excerpts.length === 0) return undefined;
     return {
       sites: sites.values,
       messages,
       responses,
       errors,
+      ...(uncaught.length > 0 && { uncaught }),
       ...(interruptions.length > 0 && { interruptions }),
       ...(turns.length > 0 && { turns: { statements: statements.values, paths: paths.values, all: turns } }),
       excerpts,
@@ -138,6 +153,10 @@ export class SourceRecorder {
   error(error: Omit<SourcedError, 'timeNs'>): void {
     if (error.places.length > 0 && this.errors.length < errorsMax)
       this.errors.push({ ...error, timeNs: this.nowNs() });
+  }
+
+  escaped(error: Omit<UncaughtError, 'timeNs'>): void {
+    if (this.uncaught.length < uncaughtMax) this.uncaught.push({ ...error, timeNs: this.nowNs() });
   }
 
   interrupted(node: string, thread: number, places: readonly Place[]): void {

@@ -1,5 +1,5 @@
 /** Verdicts in the form that CI servers expect: suites of test cases that passed, failed, were skipped or had an error. */
-import { rowsOf, type Explanation } from '../../harness/contract/explanation.ts';
+import { linesOfPart, partsOf, type Explanation } from '../../harness/contract/explanation.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
@@ -56,13 +56,17 @@ export function suiteOfRun(
   }));
   const [reason = 'unknown'] = shown.reasons;
   const showsVerdict = results.valid === true || cases.some(({ outcome }) => outcome !== 'passed');
-  return {
-    name,
-    cases:
-      showsVerdict && cases.length > 0
-        ? cases
-        : [...cases, { name: 'verdict', outcome: caseOutcome(results.valid), seconds: 0, message: reason }],
+  // A crash, a stall or a broken invariant belongs to no check.
+  const own = explanation?.checkers.length === 0 ? failureOf(explanation, repro, language) : undefined;
+  if (own === undefined && showsVerdict && cases.length > 0) return { name, cases };
+  const verdict = {
+    name: 'verdict',
+    outcome: caseOutcome(results.valid),
+    seconds: 0,
+    message: reason,
+    ...own,
   };
+  return { name, cases: [...cases, verdict] };
 }
 
 const reproduce: ByLanguage<string> = { en: 'Reproduce', es: 'Para reproducirlo' };
@@ -91,11 +95,20 @@ function outcomeOf(
 ): Pick<Case, 'outcome' | 'message' | 'detail'> {
   if (valid === true) return { outcome: 'passed' };
   if (valid === 'unknown') return { outcome: 'skipped', message: reason ?? 'unknown' };
-  const message = explanation
-    ? `${explanation.headline}. ${explanation.what}`
-    : (anomalies[0]?.explanation ?? 'violated');
-  const advice = (explanation ? rowsOf(explanation) : []).map(({ label, text }) => `${label}: ${text}.`);
-  const invariant = explanation?.invariant === undefined ? [] : [explanation.invariant];
-  const detail = [...invariant, ...advice, reproduceLine(repro, language)].join('\n');
-  return { outcome: 'failed', message, detail };
+  if (explanation !== undefined) return { outcome: 'failed', ...failureOf(explanation, repro, language) };
+  const message = anomalies[0]?.explanation ?? 'violated';
+  return { outcome: 'failed', message, detail: reproduceLine(repro, language) };
+}
+
+/** The message is the headline and the start of the account, and the detail is the rest. */
+function failureOf(
+  explanation: Explanation,
+  repro: string,
+  language: Language,
+): Pick<Case, 'message' | 'detail'> {
+  const [first, ...rest] = partsOf(explanation).flatMap(linesOfPart);
+  return {
+    message: `${explanation.headline}. ${first}`,
+    detail: [...rest, reproduceLine(repro, language)].join('\n'),
+  };
 }

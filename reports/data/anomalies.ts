@@ -9,7 +9,7 @@ import { findingOf, type Finding } from '../messages/finding.ts';
 import { finderOf, type FindMessages } from '../messages/transit.ts';
 import { contextOf, type RunContext, type Checked } from '../story/context.ts';
 import { diagnose, isLostWithoutFault, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
-import { exceptionAt, type Printed } from '../story/exception.ts';
+import type { Printed } from '../story/exception.ts';
 import type { Proof } from '../story/findWitness.ts';
 import { observationsOf, type Witness } from '../story/witness.ts';
 import type { HistoryData, HistoryResults, TimedOperation } from './view.ts';
@@ -103,7 +103,6 @@ function diagnoseInFull(proof: Proof, context: RunContext, view: CheckedHistory)
   const find = finderOf(view);
   const lookUp = (witness: Witness): Finding => ({
     ...(find && findingOf(witness, proof.anomaly.key, { ...view, find })),
-    ...(witness.kind === 'outcome' && { exception: exceptionAt(witness.request, view) }),
   });
   const states = view.trace?.states ?? view.states;
   // A full trace has dropped the later changes of leader.

@@ -40,5 +40,5 @@ export function groupsByCause(lost: readonly ItemGrade[]): readonly CauseGroup[]
 
 /** The fix that the stored advice ends with. It was also checked against the messages, which a report does not have. */
 function causeOf(item: ItemGrade): string | undefined {
-  return originalItem(item).status === 'failed' ? adviceFor(item, 'en').at(-1)?.text : undefined;
+  return originalItem(item).status === 'failed' ? adviceFor(item, 'en')?.text : undefined;
 }

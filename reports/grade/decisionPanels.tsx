@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { textIn, type SubmissionGrade } from '../../harness/contract/grading.ts';
 import { headline, visible } from '../data/text.ts';
 import { Panel } from '../page/panel.tsx';
-import { AdviceRow } from '../panels/advice.tsx';
+import { Advice } from '../panels/advice.tsx';
 import { pageOf, type Part } from './classPart.ts';
 import { decisionsOf, type ShownDecision } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
@@ -26,12 +26,14 @@ export function StudentDecisions({
           <h3>
             {visible(decision.title, 200)} <small>{decision.points}</small>
           </h3>
-          <dl class="advice">
-            <AdviceRow label={words.reason} text={decision.reason} />
-            {decision.original !== undefined && (
-              <AdviceRow label={words.original} text={explained(decision, language)} />
-            )}
-          </dl>
+          <Advice
+            parts={[
+              { label: words.reason, text: decision.reason },
+              ...(decision.original === undefined
+                ? []
+                : [{ label: words.original, text: explained(decision, language) }]),
+            ]}
+          />
         </article>
       ))}
     </section>

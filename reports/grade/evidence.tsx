@@ -25,15 +25,13 @@ export interface Evidence {
 export interface Proof {
   readonly view: ReportView;
   readonly found: FoundAnomaly;
-  /** The error that the program printed. */
-  readonly printed: string | undefined;
 }
 
 /** `number` keeps element ids unique among a page's diagrams. Returns undefined if there is no violation. */
 export function proofIn(evidence: Evidence, number: number, language: Language): Proof | undefined {
   const view = viewOf({ ...evidence, environment: {}, language });
   const [found] = anomaliesOf(view);
-  return found && { view, found: { ...found, number }, printed: printedError(evidence.results) };
+  return found && { view, found: { ...found, number } };
 }
 
 export function Picture({
@@ -83,9 +81,4 @@ export function expectedValue(witness: Witness): string | undefined {
     default:
       return undefined;
   }
-}
-
-/** Reads the stored English, since the results of earlier releases have no codes. */
-function printedError(results: Results): string | undefined {
-  return results.warnings.flatMap((warning) => /^\S+ printed: (.*)$/s.exec(warning)?.slice(1) ?? [])[0];
 }

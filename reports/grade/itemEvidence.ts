@@ -8,6 +8,7 @@ import {
   type Runtime,
 } from '../../harness/contract/grading.ts';
 import { searchName } from '../../harness/contract/statement.ts';
+import { asSentence } from '../data/format.ts';
 import { en } from '../story/en.ts';
 import { checkLabel } from './invariants.ts';
 import type { GradeWords } from './words.ts';
@@ -41,15 +42,31 @@ export function wasSearchCutShort({ points, trials }: ItemGrade): boolean {
   );
 }
 
-/** An item's rows up to what the student should check. A row after that is about another violation. */
-export function adviceFor(item: ItemGrade, language: string): readonly Row[] {
-  const rows = rowsFor(item, language);
-  const fixAt = rowsFor(item, 'en').findLastIndex(({ label }) => [en.labels.fix, checkLabel].includes(label));
-  return fixAt === -1 ? rows : rows.slice(0, fixAt + 1);
+type StoredPart = NonNullable<GradedTrial['advice']>[string][number];
+
+/** The row that says what to change or check; without one, the last row of steps. */
+export function adviceFor(item: ItemGrade, language: string): Row | undefined {
+  const english = rowsFor(item, 'en');
+  const fixAt = english.findLastIndex(({ label }) => [en.labels.fix, checkLabel].includes(label));
+  const at = fixAt === -1 ? english.findLastIndex(({ kind = 'other' }) => kind === 'other') : fixAt;
+  return rowsFor(item, language)[at];
+}
+
+/** What the program threw, or why it exited, as sentences. The gravest comes first. */
+export function errorsFor(item: ItemGrade, language: string): readonly string[] {
+  return rowsFor(item, language)
+    .filter(({ kind }) => kind === 'errors')
+    .flatMap(({ text }) => text.split('\n').filter((line) => line !== ''))
+    .map((line) => `${asSentence(line).replace(/\.$/, '')}.`);
+}
+
+/** The item that lost most comes first. */
+export function byLoss(items: readonly ItemGrade[]): readonly ItemGrade[] {
+  return items.toSorted((one, other) => other.max - other.points - (one.max - one.points));
 }
 
 /** The rows that explain an item. Empty for a blocked one, since the item that blocks it gives them. */
-export function rowsFor({ status, trials }: ItemGrade, language: string): readonly Row[] {
+export function rowsFor({ status, trials }: ItemGrade, language: string): readonly StoredPart[] {
   if (status === 'blocked') return [];
   const advice = decidingTrial(trials, status === 'withheld')?.advice;
   return advice?.[language] ?? advice?.['en'] ?? [];

@@ -26,7 +26,7 @@ import { documentOf } from '../page/document.ts';
 import { PageLanguage } from '../page/language.ts';
 import { Panel } from '../page/panel.tsx';
 import { VerdictIcon } from '../panels/validity.tsx';
-import { AdviceRow } from '../panels/advice.tsx';
+import { Advice, Description, Errors } from '../panels/advice.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
 import { StudentDecisions } from './decisionPanels.tsx';
@@ -34,7 +34,7 @@ import { enteredText, hiddenText, scoreText } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
 import { fittingHints } from './hints.ts';
-import { evidenceLine, rowsFor, whyNative, whyNotSimulated } from './itemEvidence.ts';
+import { byLoss, evidenceLine, rowsFor, whyNative, whyNotSimulated } from './itemEvidence.ts';
 import { Omitted } from './omitted.tsx';
 import { style } from './style.ts';
 import { gradeWords, type GradeWords } from './words.ts';
@@ -62,7 +62,7 @@ export function renderSubmission(page: SubmissionPage): string {
   const words = gradeWords(language);
   const visibleItems = grade.items.filter(({ visibility }) => visibility === 'visible');
   const hidden = grade.items.filter(({ visibility }) => visibility !== 'visible');
-  const lost = visibleItems
+  const lost = byLoss(visibleItems)
     .filter((item) => needsExplaining(item, grade))
     .map((item, at) => shown(item, at + 1, evidence, language));
   const earned = visibleItems.filter(({ points, max }) => points === max);
@@ -334,32 +334,34 @@ function Deduction({
 }): JSX.Element {
   const why = item.why === undefined ? '' : textIn(item.why, language);
   const expected = proof && expectedValue(proof.found.diagnosis.witness);
-  const printed = proof?.printed;
   const observed = item.status === 'withheld' ? failureIn(trial, proof, language) : undefined;
-  const advice = rowsFor(item, language);
+  const parts = rowsFor(item, language);
+  const ofKind = (wanted: string): typeof parts => parts.filter(({ kind }) => kind === wanted);
+  const rows = [
+    ...(observed === undefined ? [] : [{ label: words.observed, text: observed }]),
+    ...(expected === undefined ? [] : [{ label: words.correct, text: expected }]),
+    ...parts.filter(({ kind }) => kind !== 'errors' && kind !== 'what'),
+    ...hints.map((hint) => ({ label: words.hints, text: textIn(hint, language) })),
+  ];
   return (
     <>
       {item.status !== 'failed' && item.status !== 'withheld' && (
         <p class="reason">{words.statuses[item.status]}</p>
       )}
+      {ofKind('errors').map((part) => (
+        <Errors key={part.label} {...part} />
+      ))}
       {paragraphs(why).map((text, at) => (
         <p key={at} class="explanation">
           {text}
         </p>
       ))}
+      {ofKind('what').map(({ text }) => (
+        <Description key={text} text={text} class="explanation" />
+      ))}
       {item.status === 'withheld' && trial?.problem && <pre>{visibleLines(trial.problem.explanation)}</pre>}
       {proof && <Picture proof={proof} faults={faults} words={words} />}
-      <dl class="advice">
-        {observed !== undefined && <AdviceRow label={words.observed} text={observed} />}
-        {expected !== undefined && <AdviceRow label={words.correct} text={expected} />}
-        {printed !== undefined && <AdviceRow label={words.printed} text={printed} />}
-        {advice.map(({ label, text }) => (
-          <AdviceRow key={label} label={label} text={text} />
-        ))}
-        {hints.map((hint, at) => (
-          <AdviceRow key={at} label={words.hints} text={textIn(hint, language)} />
-        ))}
-      </dl>
+      <Advice parts={rows} />
       {trial && <Repeat trial={trial} note={evidenceLine(item, words)} words={words} language={language} />}
     </>
   );

@@ -18,7 +18,6 @@ export interface GradeWords {
   readonly repeat: string;
   readonly noSubmission: string;
   readonly correct: string;
-  readonly printed: string;
   /** Labels the failure of a withheld item. */
   readonly observed: string;
   readonly hints: string;
@@ -106,7 +105,6 @@ const english: GradeWords = {
   repeat: 'Reproduce',
   noSubmission: 'no submission',
   correct: 'Expected',
-  printed: 'Program output',
   observed: 'Observed',
   hints: 'Hint',
   client: 'client',
@@ -197,7 +195,6 @@ const spanish: GradeWords = {
   repeat: 'Para reproducirlo',
   noSubmission: 'sin entrega',
   correct: 'Valor esperado',
-  printed: 'Salida del programa',
   observed: 'Se observó',
   hints: 'Pista',
   client: 'cliente',

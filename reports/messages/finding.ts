@@ -43,8 +43,6 @@ export interface Finding {
   readonly hadEmptyLog?: boolean | undefined;
   /** For a replica that was not repaired: whether the write is in no message that it received. */
   readonly isNeverResent?: boolean;
-  /** For a request that failed: the exception that its node printed. */
-  readonly exception?: string | undefined;
 }
 
 export function findingOf(witness: Witness, key: string | undefined, sources: Sources): Finding {

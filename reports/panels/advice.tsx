@@ -1,6 +1,7 @@
-/** The rows under a violation: the likely cause, the fix, the situation, the faults, and what the guarantee requires. */
+/** The parts of a failure's account, on a run's page and in a student's report. */
 import type { JSX } from 'preact';
-import { rowsOf, type Explanation, type Row } from '../../harness/contract/explanation.ts';
+import { partsOf, type Explanation, type Part, type Row } from '../../harness/contract/explanation.ts';
+import { asSentence } from '../data/format.ts';
 import { rowLengthMax, visible } from '../data/text.ts';
 import { testRowOf, type TestRow } from '../story/testRow.ts';
 
@@ -8,33 +9,97 @@ import { testRowOf, type TestRow } from '../story/testRow.ts';
 const inlineStepsMax = 8;
 /** A longer list would push the cause and the fix off the screen, so it is folded. */
 const openStepsMax = 24;
+const lineLengthMax = 1000;
 /** The JSON in a step, which may be cut short. It ends with the step, or before the response, as in `, got {`. */
 const bodyPattern = /(\{.*?)(?=, \p{L}+ \{|$)/u;
 
-export function Advice({
-  explanation,
+/** The gradebooks of earlier releases have no kinds. */
+type Shown = Row & Partial<Pick<Part, 'kind'>>;
+
+/** Each line ends with the program's own words, after its first colon and space. */
+export function Errors({ text }: Row): JSX.Element {
+  const lines = text.split('\n').filter((line) => line !== '');
+  return (
+    <div class="errors">
+      {lines.map((line) => {
+        const [sentence = '', ...quoted] = visible(line, lineLengthMax).split(': ');
+        return (
+          <p key={line}>
+            {asSentence(sentence)}
+            {quoted.length > 0 && [': ', <code key="quoted">{quoted.join(': ')}</code>]}
+          </p>
+        );
+      })}
+    </div>
+  );
+}
+
+/** What happened. The further lines are the details of a stall or a crash. */
+export function Description({
+  text,
+  class: name,
 }: {
-  readonly explanation: Pick<Explanation, 'rows' | 'situation' | 'faults' | 'lostWrite' | 'definition'>;
+  readonly text: string;
+  readonly class: string;
 }): JSX.Element {
+  const [first = '', ...details] = text.split('\n');
+  return (
+    <>
+      <p class={name}>{visible(first, lineLengthMax)}</p>
+      {details.length > 0 && <Listing lines={details} />}
+    </>
+  );
+}
+
+function Listing({ lines }: { readonly lines: readonly string[] }): JSX.Element {
+  return <pre class="listing">{lines.map((line) => visible(line, lineLengthMax)).join('\n')}</pre>;
+}
+
+/** The parts that follow the description, and then what the guarantee requires. */
+export function adviceIn(explanation: Explanation): readonly Shown[] {
   const { definition } = explanation;
+  const rows = partsOf(explanation).filter(({ kind }) => kind !== 'errors' && kind !== 'what');
+  return definition === undefined ? rows : [...rows, definition];
+}
+
+export function Advice({ parts }: { readonly parts: readonly Shown[] }): JSX.Element | null {
+  if (parts.length === 0) return null;
   return (
     <dl class="advice">
-      {[...rowsOf(explanation), ...(definition ? [definition] : [])].map(({ label, text }) => (
-        <AdviceRow key={label} label={label} text={text} />
+      {parts.map((part, at) => (
+        <div key={at}>
+          <dt>{part.label}</dt>
+          <dd>
+            <RowText {...part} />
+          </dd>
+        </div>
       ))}
     </dl>
   );
 }
 
-export function AdviceRow(row: Row): JSX.Element {
-  const { label, text } = row;
-  const parts = testRowOf(row);
-  const isList = parts !== undefined && (parts.steps.length > inlineStepsMax || text.includes('\n'));
+function RowText(row: Shown): JSX.Element {
+  const { kind, text } = row;
+  const test = testRowOf(row);
+  if (test !== undefined && (test.steps.length > inlineStepsMax || text.includes('\n')))
+    return <TestSteps {...test} />;
+  const [first = '', ...items] = text.split('\n');
+  const heading = visible(first, rowLengthMax);
+  if (items.length === 0)
+    return <>{kind === 'source' ? <code>{heading}</code> : withBodiesAsCode(heading)}</>;
   return (
-    <div>
-      <dt>{label}</dt>
-      <dd>{isList ? <TestSteps {...parts} /> : visible(text, rowLengthMax)}</dd>
-    </div>
+    <>
+      {heading}
+      {kind === 'source' ? (
+        <Listing lines={items} />
+      ) : (
+        <ul>
+          {items.map((item, at) => (
+            <li key={at}>{withBodiesAsCode(visible(item, lineLengthMax))}</li>
+          ))}
+        </ul>
+      )}
+    </>
   );
 }
 

@@ -1,10 +1,9 @@
 /**
  * Shows why the program could not be tested: the requests that it did not handle, or its output if it failed to
- * start. For a stall, it shows the nodes' states and the messages that kept repeating, and for an executable's crash, its
- * cause and stack. For a violation that rests on an assumption, it shows how to state that.
+ * start. For a violation that rests on an assumption, it shows how to state that.
  */
 import type { JSX } from 'preact';
-import { isAssumed, stallKind } from '../../harness/contract/results.ts';
+import { isAssumed } from '../../harness/contract/results.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
 
@@ -19,9 +18,7 @@ export function assumedViolation(results: HistoryView['results']): string | unde
 
 /** The first line is already in the header. */
 export function ProblemText({ view: { results } }: { readonly view: HistoryView }): JSX.Element | null {
-  const { problem, internalFailure: failure } = results;
-  const detailed = failure?.kind === stallKind || failure?.crash ? failure : undefined;
-  const [, ...lines] = ((problem ?? detailed)?.explanation ?? assumedViolation(results))?.split('\n') ?? [];
+  const [, ...lines] = (results.problem?.explanation ?? assumedViolation(results))?.split('\n') ?? [];
   return lines.length === 0 ? null : (
     <figure class="printed problem">
       <pre>{lines.map((line) => visible(line, lineLengthMax)).join('\n')}</pre>

@@ -1,21 +1,19 @@
 /** The header of the report: the verdict, its counterexample, an account of the run, and how to reproduce it. */
 import type { ComponentChildren, JSX } from 'preact';
-import type { Explanation } from '../../harness/contract/explanation.ts';
+import { partsOf, type Explanation, type Part } from '../../harness/contract/explanation.ts';
 import type { ByLanguage } from '../../harness/contract/language.ts';
-import { stallKind } from '../../harness/contract/results.ts';
 import { strongest } from '../../harness/verdict/levels.ts';
 import { testedLevels } from '../data/claim.ts';
 import { asSentence, capitalised, plural, pluralEs } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
-import { nemesisEventsOf, type HistoryView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
 import { checkName } from '../story/checkNames.ts';
-import { situationAt } from '../story/circumstances.ts';
-import { failureHeadline } from '../story/failure.ts';
+import { errorsOfRun } from '../story/explanation.ts';
 import { languages } from '../story/languages.ts';
 import { passHeadline } from '../story/pass.ts';
 import { Account } from './account.tsx';
-import { Advice } from './advice.tsx';
+import { Advice, adviceIn, Description, Errors } from './advice.tsx';
 import { Commands } from './commands.tsx';
 import type { FactProps } from './fact.tsx';
 import { Challenge } from './traffic.tsx';
@@ -43,7 +41,7 @@ const texts: ByLanguage<typeof english> = {
 
 interface VerdictProps {
   readonly view: HistoryView;
-  /** The explanation of the first violation, if there is one. */
+  /** The account of the failure, if there is one. */
   readonly explanation: Explanation | undefined;
 }
 
@@ -70,6 +68,7 @@ export function VerdictHeader({
 }: HeaderProps): JSX.Element {
   const { results } = view;
   const words = useWords(texts);
+  const parts = shownParts({ view, explanation });
   const warnings = results.warnings.map((warning) => (
     <p key={warning} class="warning">
       {paragraphs(warning).join(' ')}
@@ -83,16 +82,22 @@ export function VerdictHeader({
         <VerdictIcon valid={results.valid} size={56} />
         <div>
           <h1>{asSentence(headline({ view, explanation }))}</h1>
-          <p class="lead">{explanation ? visible(explanation.what, 600) : leadOf(view)}</p>
-          {explanation?.invariant !== undefined && (
-            <p class="lead invariant">{visible(explanation.invariant, 600)}</p>
-          )}
-          <EarlierFailures view={view} />
+          {parts
+            .filter(({ kind }) => kind === 'errors')
+            .map((part) => (
+              <Errors key={part.label} {...part} />
+            ))}
+          {explanation === undefined && <p class="lead">{leadOf(view)}</p>}
+          {parts
+            .filter(({ kind }) => kind === 'what')
+            .map(({ text }, at) => (
+              <Description key={at} text={text} class={at === 0 ? 'lead' : 'lead invariant'} />
+            ))}
           <Challenge results={results} />
         </div>
       </div>
       {children}
-      {explanation ? <Advice explanation={explanation} /> : <SituationOfFailure view={view} />}
+      {explanation && <Advice parts={adviceIn(explanation)} />}
       <ProblemText view={view} />
       <Account
         view={view}
@@ -115,33 +120,18 @@ export function VerdictHeader({
   );
 }
 
-/** The invariants that broke before a crash. */
-function EarlierFailures({ view: { results, language = 'en' } }: Pick<VerdictProps, 'view'>): JSX.Element {
-  return (
-    <>
-      {results.internalFailure?.earlier?.map((failure) => (
-        <p key={failure.kind} class="lead invariant">
-          {visible(`${failureHeadline(failure, language)}. ${failure.explanation}`, 600)}
-        </p>
-      ))}
-    </>
-  );
-}
-
-/** For a failure inside the cluster, which has no explanation. */
-function SituationOfFailure({ view }: Pick<VerdictProps, 'view'>): JSX.Element | null {
-  const { results, history, language = 'en' } = view;
-  const { internalFailure } = results;
-  const situation =
-    internalFailure && situationAt(nemesisEventsOf(history), internalFailure.timeNs, language);
-  return situation === undefined ? null : <Advice explanation={{ rows: [], situation }} />;
+/** A run without a verdict has only the program's errors. */
+function shownParts({ view, explanation }: VerdictProps): readonly Part[] {
+  if (explanation) return partsOf(explanation);
+  const { valid, problem } = view.results;
+  const errors = valid === 'unknown' && !problem ? errorsOfRun(view, view.language ?? 'en') : undefined;
+  return errors ? [{ ...errors, kind: 'errors' }] : [];
 }
 
 /** A pass is never called "correct": a history can reveal a violation, but cannot prove that there is none. */
 export function headline({ view: { results, language = 'en' }, explanation }: VerdictProps): string {
   const headlines = languages[language].headline;
   if (explanation) return visible(explanation.headline);
-  if (results.internalFailure) return visible(failureHeadline(results.internalFailure, language));
   if (results.valid === true) return capitalised(visible(passHeadline(results, language)));
   if (results.valid === false) return capitalised(headlines.violated());
   if (results.problem) return capitalised(headlines.unchecked());
@@ -155,10 +145,6 @@ function leadOf({ results, language = 'en' }: HistoryView): string {
   // This reason starts with the program's name, which must not be capitalised.
   if (results.problem !== undefined)
     return `${visible(results.problem.explanation.split('\n', 1)[0]!, 300)}.`;
-  if (results.internalFailure?.kind === stallKind || results.internalFailure?.crash)
-    return `${visible(results.internalFailure.explanation.split('\n', 1)[0]!, 600)}.`;
-  if (results.internalFailure)
-    return visible(results.internalFailure.explanation.replaceAll(/\n\s*/g, ' '), 600);
   const assumed = assumedViolation(results);
   if (assumed !== undefined) return visible(assumed.split('\n', 1)[0]!, 600);
   const [gap] = results.valid === 'unknown' ? (results.gaps ?? []) : [];

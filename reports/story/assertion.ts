@@ -1,5 +1,4 @@
 /** Explains a failed assertion of a test function by the steps that led to it. Only the test knows what they mean. */
-import { fieldsOf } from '../../harness/base/json.ts';
 import { foldRepeats } from '../../harness/base/repeats.ts';
 import { operationsOf, type Op, type Operation, type OpList } from '../../harness/contract/event.ts';
 import { functionEvents, type RecordedRequest } from '../../harness/contract/functionEvents.ts';
@@ -17,8 +16,6 @@ import type { Row } from '../../harness/contract/explanation.ts';
 import type { Variables } from '../../harness/contract/variables.ts';
 import { describeExchange } from '../data/requests.ts';
 import { visible, visibleJson } from '../data/text.ts';
-import { exceptionAt, type Printed } from './exception.ts';
-import type { Observation } from './witness.ts';
 
 interface Step {
   readonly text: Phrase;
@@ -75,21 +72,6 @@ function folded(steps: readonly Step[]): readonly Step[] {
     const text = message('function.repeated', { text: last.text, times, steps: items.length });
     return items.with(-1, { ...last, text });
   });
-}
-
-/** The exception behind the last of these requests that got the status 500, if its node printed one. */
-export function printedRows(
-  requests: readonly Observation[],
-  printed: Printed,
-  language: Language,
-): readonly Row[] {
-  const failed = requests
-    .toSorted((one, other) => one.operation.index - other.operation.index)
-    .findLast(({ operation }) => fieldsOf(operation.operation.completion?.value)['status'] === 500);
-  const exception = failed && exceptionAt(failed, printed);
-  if (exception === undefined) return [];
-  const label = phraseIn(message('function.printed', { node: failed!.node! }), language);
-  return [{ label, text: visible(exception, bodyLengthMax) }];
 }
 
 function stepsIn(history: readonly Op[]): readonly Step[] {

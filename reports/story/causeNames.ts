@@ -2,7 +2,6 @@
 
 /** Ordered by how directly each cause points to the bug. A run's violations are ranked in this order. */
 export const causes = [
-  'uncaught-error',
   'type-changed',
   'reads-find-nothing',
   'no-messages',

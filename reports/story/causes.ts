@@ -277,7 +277,6 @@ const outcomeRules: readonly Rule<outcome.Outcome>[] = [
     evidence: [outcome.wasNotRejected],
     vetoes: [outcome.isRead, outcome.hadMajority],
   },
-  { cause: 'uncaught-error', evidence: [outcome.hasFailed, outcome.showsCrash], mechanism: outcome.threw },
   {
     cause: 'waits-for-all',
     evidence: [outcome.hasFailed, outcome.overlapsFault, run.isQuorumStore],

@@ -2,10 +2,6 @@
 import type { Sentences } from './sentences.ts';
 
 export const causesEn: Sentences['causes'] = {
-  'uncaught-error': {
-    cause: 'the node printed an exception, and the request failed',
-    fix: "send the same request by hand, and look for an uncaught error in the node's log",
-  },
   'type-changed': {
     cause: 'a value was written as one type and read back as another',
     fix: 'check that JSON values are stored and returned unchanged; the number 1 is not the string "1"',

@@ -2,10 +2,6 @@
 import type { Sentences } from './sentences.ts';
 
 export const causesEs: Sentences['causes'] = {
-  'uncaught-error': {
-    cause: 'el nodo imprimió una excepción, y la solicitud falló',
-    fix: 'envía la misma solicitud a mano, y busca un error sin capturar en el log del nodo',
-  },
   'type-changed': {
     cause: 'un valor se escribió con un tipo y se leyó con otro',
     fix: 'comprueba que los valores JSON se guardan y se devuelven sin cambios; el número 1 no es la cadena "1"',

@@ -183,6 +183,7 @@ function step(each: TestStep): string {
     return `${text}${levelOf(each.observation, 'en')}${key} at ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (failed)' : ' (outcome unknown)'}`;
   }
   const { fault: name, cutOff, nodes, peers, erases } = each.band;
+  if (name === 'exited') return each.kind === 'start' ? `${listed(nodes)} exits` : `restart ${listed(nodes)}`;
   if (erases && each.kind === 'stop') return `restart ${listed(nodes)} with no data`;
   if (name === 'partition' && peers !== undefined)
     return `${each.kind === 'start' ? 'cut' : 'restore'} links from ${listed(nodes)} to ${listed(peers)}`;

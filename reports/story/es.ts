@@ -225,6 +225,8 @@ function step(each: TestStep): string {
     return `«${text}»${levelOf(each.observation, 'es')}${key} en ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (falló)' : ' (resultado desconocido)'}`;
   }
   const { fault: name, cutOff, nodes, peers, erases } = each.band;
+  if (name === 'exited')
+    return each.kind === 'start' ? `${listed(nodes)} termina` : `reiniciar ${listed(nodes)}`;
   if (erases && each.kind === 'stop') return `reiniciar ${listed(nodes)} sin datos`;
   if (name === 'partition' && peers !== undefined)
     return `${each.kind === 'start' ? 'cortar' : 'restaurar'} los enlaces de ${listed(nodes)} a ${listed(peers)}`;

@@ -1,4 +1,4 @@
-/** Builds the explanation of a violation: a headline, what happened, the likely cause and the fix. */
+/** Builds the account of a failure: the program's errors, what happened, the deciding messages, and the lines behind it. */
 import { brokenPromiseKind } from '../../harness/checkers/promises/record.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
@@ -18,7 +18,7 @@ import { historyDataOf, nemesisEventsOf } from '../data/view.ts';
 import { decidingMessages } from '../messages/deciding.ts';
 import { linesBehind } from '../source/behind.ts';
 import { absentNodes } from './absentNodes.ts';
-import { printedRows, stepRows } from './assertion.ts';
+import { stepRows } from './assertion.ts';
 import type { Cause } from './causeNames.ts';
 import { checkName } from './checkNames.ts';
 import { brokenInvariantOf, describeInvariant, situationAt, situationOfWitness } from './circumstances.ts';
@@ -29,6 +29,7 @@ import type { FailedRun, Recorded, Violation } from './failedRun.ts';
 import { failureHeadline } from './failure.ts';
 import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
+import { errorsRow, isDecisive, programErrors } from './programErrors.ts';
 import { isCrash } from './relevantFault.ts';
 import { explainSearch } from './searchSteps.ts';
 import type { ByArchitecture, Described, DescribedFault, Sentences, WitnessName } from './sentences.ts';
@@ -48,7 +49,7 @@ export function explainRun(
     ...recorded,
     results,
     history,
-    brokenInvariant: brokenInvariantOf(results),
+    brokenInvariant: recorded.brokenInvariant ?? brokenInvariantOf(results),
   };
   return explainFirst(sentences, results, anomaliesOf(run), run);
 }
@@ -69,15 +70,42 @@ export function explainFirst(
   const isEnded =
     run.trace !== undefined && internalFailure !== undefined && internalFailure.kind !== stallKind;
   const violation = isEnded ? undefined : violations[0];
+  if (violation === undefined && internalFailure === undefined) return undefined;
+  const thrown = programErrors(run, violation);
+  // A database's exits and exceptions seldom bear on a guarantee.
+  const hasThrown = results.system === undefined && thrown.some(isDecisive);
   const seen = violation
-    ? explainViolation(sentences, results, violations, run)
-    : internalFailure && explainFailure(internalFailure, run, language);
-  if (seen === undefined) return undefined;
+    ? explainViolation(
+        sentences,
+        results,
+        hasThrown ? unguessed(violation) : violation,
+        violations.length - 1,
+        run,
+      )
+    : explainFailure(internalFailure!, run, language);
+  const errors = errorsRow(thrown, run, language);
   const messages = decidingMessages(run, violation, language);
   const source = linesBehind(run, violation, language);
-  const account = { ...seen, ...(messages && { messages }), ...(source && { source }) };
-  const absent = absentNodesOf(run, violation);
+  const account = {
+    ...seen,
+    ...(errors && { errors }),
+    ...(messages && { messages }),
+    ...(source && { source }),
+  };
+  const absent = hasThrown ? [] : absentNodesOf(run, violation);
   return absent.length === 0 ? account : withAbsentNodes(sentences, account, absent);
+}
+
+/** For a run without a verdict, which has no account. */
+export function errorsOfRun(run: FailedRun, language: Language): Row | undefined {
+  return errorsRow(programErrors(run), run, language);
+}
+
+/** Without the guessed cause, and without a fault to blame, unless that took the node's memory. */
+function unguessed({ diagnosis, ...violation }: Violation): Violation {
+  const { fault } = diagnosis;
+  const isKept = fault !== undefined && isCrash(fault.band) && fault.band.fault !== 'exited';
+  return { ...violation, diagnosis: { ...diagnosis, cause: undefined, fault: isKept ? fault : undefined } };
 }
 
 /** The nodes that never took part, if that explains the failure. */
@@ -90,22 +118,19 @@ function absentNodesOf(run: FailedRun, violation: Violation | undefined): readon
 }
 
 /** These causes hold whether or not a cluster has formed, and say more about why a node seems to take no part. */
-const causesBeforeJoining: readonly Cause[] = [
-  'uncaught-error',
-  'type-changed',
-  'reads-find-nothing',
-  'no-messages',
-];
+const causesBeforeJoining: readonly Cause[] = ['type-changed', 'reads-find-nothing', 'no-messages'];
 
 /** A crash, a stall or a broken invariant, which the history need not show. */
 function explainFailure(failure: InternalFailure, { history }: FailedRun, language: Language): Explanation {
-  const { explanation, timeNs } = localized(failure, language);
+  const { explanation, timeNs, earlier = [] } = localized(failure, language);
+  const invariants = earlier.map((one) => `${failureHeadline(one, language)}. ${one.explanation}`);
   const situation = situationAt(nemesisEventsOf(history), timeNs, language);
   return {
     headline: failureHeadline(failure, language),
     checkers: [],
     others: 0,
     what: explanation.replace(/[.:]?$/mu, (end) => end || '.').replace(/^(?!n\d)\p{L}+ /u, capitalised),
+    ...(invariants.length > 0 && { invariant: invariants.join('\n') }),
     rows: [],
     ...(situation && { situation }),
   };
@@ -133,10 +158,10 @@ function withAbsentNodes(
 function explainViolation(
   sentences: Sentences,
   { guarantee, system }: Pick<Checked, 'guarantee' | 'system'>,
-  [violation, ...others]: readonly Violation[],
+  violation: Violation,
+  others: number,
   run: Surroundings,
-): Explanation | undefined {
-  if (violation === undefined) return undefined;
+): Explanation {
   const { anomaly, checkers, diagnosis } = violation;
   const { labels, headline, language } = sentences;
   const test = run.config?.test;
@@ -146,10 +171,7 @@ function explainViolation(
       checkers,
       others: 0,
       what: `${visible(localized(anomaly, language).explanation, 3000).replace(/^\p{L}+ /u, capitalised)}.`,
-      rows: [
-        ...stepRows(run.history ?? [], language),
-        ...printedRows(observationsOf(diagnosis.witness), run, language),
-      ],
+      rows: stepRows(run.history ?? [], language),
     };
   if (run.config !== undefined && anomaly.kind === brokenPromiseKind)
     return {
@@ -190,7 +212,7 @@ function explainViolation(
   return {
     headline: damaged.length === 0 ? title : headline.afterPowerLoss(title, damaged),
     checkers,
-    others: others.length,
+    others,
     what: withOwnNames(describeViolation(sentences, violation), names),
     rows,
     ...circumstancesOf(diagnosis, run, language),
@@ -330,19 +352,9 @@ export function describeViolation(
 const quotedLengthMax = 120;
 
 /** The program's own words about a request that it should have completed. */
-function quoteFailure(
-  { response, language }: Sentences,
-  { witness, finding, cause }: Diagnosis,
-): readonly string[] {
+function quoteFailure({ response }: Sentences, { witness }: Diagnosis): readonly string[] {
   if (witness.kind !== 'outcome' || witness.expected !== 'success') return [];
-  const { node = '', operation } = witness.request;
-  if (cause === 'uncaught-error' && finding?.exception !== undefined)
-    return [
-      phraseIn(
-        message('node-printed', { node, output: visible(finding.exception, quotedLengthMax) }),
-        language,
-      ),
-    ];
+  const { operation } = witness.request;
   const { error = '' } = operation.operation.completion ?? {};
   return decodeError(error).code === 'status' ? [response(visible(error, quotedLengthMax))] : [];
 }

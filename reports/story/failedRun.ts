@@ -12,13 +12,13 @@ export interface Recorded extends Pick<CheckedHistory, 'config' | 'messages' | '
   readonly trace?: (Pick<SimTrace, 'messages'> & Partial<SimTrace>) | undefined;
   /** The mistake that the run's directed test looks for. */
   readonly mistake?: Phrase | undefined;
+  /** An invariant that the nodes broke, even if `results` leave it out to show what clients saw. */
+  readonly brokenInvariant?: InternalFailure | undefined;
 }
 
 export interface FailedRun extends Recorded, Pick<CheckedHistory, 'operations' | 'bands'> {
   readonly history: OpList;
   readonly results: Pick<Checked, 'guarantee' | 'system'> & Pick<Results, 'internalFailure'>;
-  /** An invariant that the nodes broke, even if `results` leave it out to show what clients saw. */
-  readonly brokenInvariant?: InternalFailure | undefined;
 }
 
 export type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis' | 'lostWrite'> &

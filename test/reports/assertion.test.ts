@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { partsOf } from '../../harness/contract/explanation.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import { planDirected } from '../../harness/engine/directedPlan.ts';
 import { resultsOf } from '../../harness/engine/results.ts';
@@ -24,12 +25,14 @@ function rowsAfter(statuses: readonly number[]) {
     resultsOf(plan, { history, failure: null }),
     recorded,
   );
-  return explanation!.rows.map(({ label, text }) => `${label}: ${text}`);
+  return partsOf(explanation!)
+    .filter(({ kind }) => kind !== 'what')
+    .map(({ label, text }) => `${label}: ${text}`);
 }
 
 describe('the explanation of a failed assertion', () => {
   it('quotes an exception only after the status 500', () => {
-    assert.equal(rowsAfter([500, 404]).at(-1), "n1 printed: KeyError: 'w'");
+    assert.equal(rowsAfter([500, 404])[0], "Program error: n1 printed an exception: KeyError: 'w'");
     assert.deepEqual(rowsAfter([404]), ['Step 1: n1 ← GET / → 404']);
   });
 

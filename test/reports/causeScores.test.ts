@@ -1,6 +1,6 @@
 /** Scores the stated causes of known mistakes. Long tests cover every planted bug, and further ones the catalogue. */
 import assert from 'node:assert/strict';
-import { rowsOf } from '../../harness/contract/explanation.ts';
+import { partsOf } from '../../harness/contract/explanation.ts';
 import { replace } from '../../harness/grading/catalogue/edits.ts';
 import { families } from '../../harness/grading/catalogue/index.ts';
 import { models } from '../../nodes/index.ts';
@@ -74,7 +74,7 @@ describe('a lost write beside a stale read', () => {
     const run = (await runOfBug('raft', 'ack-before-commit', 104)) ?? assert.fail('it passed');
     const explanation = explainRun(en, run.history, run.results, run)!;
     assert.match(explanation.headline, /stale read/);
-    const { label, text } = rowsOf(explanation).at(-1)!;
+    const { label, text } = partsOf(explanation).at(-1)!;
     assert.match(`${label}: ${text}`, /^Lost write \(k\d+\): .* in the final read, although .* acknowledged/);
     assert.match(explainRun(es, run.history, run.results, run)!.lostWrite!.label, /^Escritura perdida/);
     const checkers = { ...run.results.checkers, sequential: run.results.checkers['linearizable']! };

@@ -101,6 +101,7 @@ export function explain(drawing: string, scenario: Scenario = {}): Explained {
   const explanation = explainFirst(scenario.language ?? en, results, [found], {
     ...view,
     trace: recorded.trace,
+    outputOf: recorded.outputOf,
     config: { ...run.config, ...scenario.config },
   });
   assert.ok(explanation);

@@ -570,11 +570,6 @@ describe('the explanation of other anomalies', () => {
     assert.equal(explain(drawing, { kind: 'unanswered' }).cause, undefined);
     for (const bands of [[], [band('pause', 'n2', 0, 9)]])
       assert.equal(explain(drawing, { kind: 'not-refused', bands }).cause, undefined);
-    assert.equal(
-      explain(drawing, { kind: 'unanswered', error: 'connection broken: reset', output: 'KeyError: x' })
-        .cause,
-      'uncaught-error',
-    );
   });
 
   it('distinguishes values that changed type, were never written, or were written by a failed write', () => {

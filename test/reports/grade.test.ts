@@ -2,13 +2,12 @@ import assert from 'node:assert/strict';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Gradebook, GradedTrial } from '../../harness/contract/grading.ts';
-import { message, withCoded } from '../../harness/contract/messages/index.ts';
 import { feedbackOf, itemFeedback } from '../../harness/grading/exports/feedback.ts';
 import { suitesOf } from '../../harness/grading/exports/suites.ts';
 import { historyDataOf, type TimedOperation } from '../../reports/data/view.ts';
 import { renderClass } from '../../reports/grade/class.tsx';
 import { groupsByCause } from '../../reports/grade/causes.ts';
-import { AdviceRow } from '../../reports/panels/advice.tsx';
+import { Advice } from '../../reports/panels/advice.tsx';
 import { renderReport } from '../../reports/report.tsx';
 import { languages } from '../../reports/story/languages.ts';
 import { renderSubmission } from '../../reports/grade/submission.tsx';
@@ -123,7 +122,7 @@ describe('the page of a submission', () => {
     }
     const text = 't. Its steps:\ncut off n1\nwrite 1 at n2, sent {"a":"<"}, got {"b":[1,…';
     assert.match(
-      renderToString(h(AdviceRow, { label: 'Test', text })).replaceAll('&quot;', '"'),
+      renderToString(h(Advice, { parts: [{ label: 'Test', text }] })).replaceAll('&quot;', '"'),
       /"with-bodies"><li>cut off n1<\/li><li>write 1 at n2, sent <code>{"a":"&lt;"}<\/code>, got <code>{"b":\[1,…<\/code>/,
     );
     const lost = submissionGrade('eva', items);
@@ -271,24 +270,26 @@ describe('the page of a submission', () => {
     assert.match(feedbackOf(grade, 'en'), /\. n3 answered .*\. Try: ask/);
   });
 
-  it('finds the printed error in Spanish too', () => {
-    const results = withCoded({
-      ...run.results,
-      warnings: [message('node-printed', { node: 'n1', output: 'KeyError' })],
-    });
-    const evidence = new Map([['run-1', { ...run, results }]]);
+  it("starts with the item that lost most, and with its program's error", () => {
+    const error = {
+      kind: 'errors',
+      label: 'Program error',
+      text: 'n1 exited at a.py:4: TypeError: <b>',
+    } as const;
+    const lines = { kind: 'source', label: 'Source', text: '\na.py:4 merge(x)' } as const;
+    const trials = [{ ...trial, advice: { en: [error, lines] } }];
+    const lost = submissionGrade('eva', [
+      itemGrade('small', 0, { max: 4, why: 'a little' }),
+      itemGrade('large', 0, { max: 20, why: 'a lot', trials }),
+    ]);
     assert.match(
-      renderSubmission({ grade, book, language: 'es', evidence }),
-      /Salida del programa<\/dt><dd>KeyError/,
+      renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() }),
+      /a\.py:4: <code>TypeError: &lt;b><\/code>.*a lot.*<pre class="listing">a\.py:4 merge\(x\)<.*a little/s,
     );
-  });
-
-  it('shows the error that the program printed', () => {
-    const results = { ...run.results, warnings: ['no write ever succeeded', 'n1 printed: TypeError: <b>'] };
-    const evidence = new Map([['run-1', { ...run, results }]]);
-    const printed = renderSubmission({ grade, book, language: 'en', evidence });
-    assert(printed.includes('<dt>Program output</dt><dd>TypeError: &lt;b></dd>'), printed.slice(0, 9000));
-    assert(!page('en').includes('Program output'));
+    assert.match(
+      feedbackOf(lost, 'en'),
+      /TypeError: <b>\. A lot\n {2}Source:\n {4}a\.py:4 merge\(x\)\n.*A little$/,
+    );
   });
 
   it('escapes program output, and does not reveal hidden items', () => {
@@ -328,6 +329,15 @@ describe('the index of a class', () => {
       .map((table) => table.replaceAll(/(<("[^"]*"|[^>"])*>)+/g, '|'));
     assert.equal(units, '|entrega|nota|Quórums|sobre 20|Contador|sobre 20|ana|?| / 40|~ 10|? |');
     assert.equal(quorums, '|entrega|Lecturas al día|sobre 10|Writes stay|sobre 10|ana|✗ 0|✓ 10|');
+  });
+
+  it('heads columns by their ids if a title is a sentence', () => {
+    const title = 'A new leader takes over after the old one has crashed';
+    const submissions = [submissionGrade('ana', [itemGrade('takes-over', 0, { title })])];
+    assert.match(
+      renderClass({ ...book, submissions }, 'en'),
+      />takes-over<\/button>.*<dt>takes-over<\/dt> <dd>A new leader/s,
+    );
   });
 
   it("shows points with the language's decimal mark, and sorts by plain numbers", () => {

@@ -43,16 +43,6 @@ const race = 'p0@n1  |- x: acquire -> null -|\np1@n1        |- x: acquire -> nul
 
 const twins: readonly Twins[] = [
   {
-    cause: 'uncaught-error',
-    run: { ...failed, error: '500', output: traceback },
-    unless: {
-      'the handler returns 500 on purpose': { output: '' },
-      'it logs an exception that it caught': { error: '500 quorum not reached' },
-      'another thread died': { output: `Exception in thread Thread-1 (gossip):\n${traceback}` },
-      'it closes the connection on purpose': { error: 'connection broken: reset', output: '' },
-    },
-  },
-  {
     cause: 'waits-for-all',
     run: { ...failed, model: 'quorum', error: 'timeout', proof: [0] },
     unless: {
@@ -188,10 +178,11 @@ describe('a cause that names a mechanism', () => {
     );
   });
 
-  it("comes with the exception, and gives way to the program's own error", () => {
+  it("gives way to the program's own error", () => {
     const whatWith = (error: string): string =>
       explain(failed.drawing, { ...failed, error, output: traceback }).what;
-    assert.match(whatWith('500'), /n1 printed.*TypeError: no reply/);
+    const thrown = explain(failed.drawing, { ...failed, error: '500', output: traceback });
+    assert.match(thrown.errors!.text, /printed an exception at node.py:7: TypeError: no reply/);
     assert.match(whatWith('500 quorum not reached'), /Its response was "500 quorum not reached"/);
   });
 });

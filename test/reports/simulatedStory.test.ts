@@ -164,7 +164,7 @@ describe('the report of a shrunk failure', () => {
     const { page, consoleMessages } = await opened({ ...run, failure, logs });
     assert.deepEqual(
       [await page.textContent('h1'), await page.textContent('.lead')],
-      ['n1 crashed', failure.explanation],
+      ['n1 crashed', `${failure.explanation}.`],
     );
     assert.match((await page.textContent('#story-steps')) ?? '', /<img src=x>/);
     assert.equal(await page.textContent('#story .failure p'), '✗ crash at n1');

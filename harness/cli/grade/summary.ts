@@ -4,6 +4,7 @@ import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import {
   runtimeOf,
+  errorsFor,
   unchargedLines,
   whyNative,
   whyNotSimulated,
@@ -136,8 +137,13 @@ function listLines({ label, names, remedy, rows = [] }: AccountList): readonly s
 function gradeTable(submissions: readonly SubmissionGrade[], language: string): string {
   const words = gradeWords(language);
   const width = Math.max(0, ...submissions.map(({ name }) => name.length));
-  const lossLine = ({ id, status, points, max, why }: ItemGrade): string => {
-    const reason = why === undefined ? '' : `: ${headline(textIn(why, language))}`;
+  const lossLine = (item: ItemGrade): string => {
+    const { id, status, points, max, why } = item;
+    const sentences = [
+      ...errorsFor(item, language).slice(0, 1),
+      ...(why === undefined ? [] : [headline(textIn(why, language))]),
+    ];
+    const reason = sentences.length === 0 ? '' : `: ${sentences.join(' ')}`;
     const result =
       status === 'withheld' ? words.withheld(max) : `${words.of(points, max)}, ${words.statuses[status]}`;
     return `${id}: ${result}${reason}`;

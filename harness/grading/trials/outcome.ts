@@ -1,5 +1,5 @@
 /** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
-import { leftBehindAdvice, stallAdvice } from '../../../reports/grade/stall.ts';
+import { leftBehindReason, stallReason } from '../../../reports/grade/stall.ts';
 import { expectations, expectedIn } from '../../checkers/expectations.ts';
 import { brokenPromiseIn } from '../../checkers/promises/record.ts';
 import { describeDisturbances, type Disturbance } from '../../contract/disturbance.ts';
@@ -120,7 +120,7 @@ export function simulatedOutcomeOf(
   if (failure?.kind === stallKind)
     return {
       outcome: 'vacuous',
-      ...(failure.isLeftBehind ? leftBehindAdvice : stallAdvice),
+      why: failure.isLeftBehind ? leftBehindReason : stallReason,
       isUnavailable: true,
     };
   if (standing === 'violated') return { outcome: 'violated', why };

@@ -135,7 +135,7 @@ export async function runTrial(
     ...(disturbances.length > 0 ? { disturbances } : paceEvidence(options.test, history)),
     ...(outcome === 'violated' && promiseEvidence(history)),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(results, why) : why }),
-    ...(outcome === 'violated' && explanations(folder, history, results)),
+    ...explanations(outcome, { folder, history, results }),
     ...(results.problem && {
       problem: withCoded({
         ...withoutFacts(results.problem),

@@ -4,7 +4,7 @@ import { turnLinesMax, type FileStatements, type Place } from '../../contract/so
 import type { SourceRecorder } from '../../simulator/sourceTrace.ts';
 import { StatementTally } from '../../simulator/statements.ts';
 import { uncaughtWarnings, type Uncaught } from '../../text/uncaught.ts';
-import { framesMax, isSourceNote, type Frame } from './notes.ts';
+import { framesMax, isSourceNote, type Frame, type SourceNote } from './notes.ts';
 import type { OwnFiles } from './ownFiles.ts';
 
 const nameLengthMax = 80;
@@ -34,7 +34,7 @@ export class Executed {
       case 'ran':
         return this.update(node, note[1], note[2]);
       case 'uncaught':
-        return this.addUncaught(note[1], note[2], note[3]);
+        return this.addUncaught(node, note);
       case 'site':
         return this.recorder?.enter(node, { calls: this.placesOf(note[1]), before: this.placesOf(note[2]) });
       case 'handler':
@@ -68,11 +68,14 @@ export class Executed {
     return uncaughtWarnings([...this.uncaught.values()]);
   }
 
-  private addUncaught(error: string, frames: readonly Frame[], elsewhere: string): void {
+  private addUncaught(node: string, note: Extract<SourceNote, { 0: 'uncaught' }>): void {
+    const [, error, frames, elsewhere, message] = note;
     const [own] = this.placesOf(frames);
     const foreign = /^[\w$.-]+:\d+$/.test(elsewhere) ? elsewhere : '';
     const place = own === undefined ? foreign : `${own.file}:${own.line}`;
     if (this.uncaught.size < uncaughtMax) this.uncaught.set(`${error} ${place}`, { error, place });
+    // Without a message, it was read from the node's output, which the trace has.
+    if (message !== undefined) this.recorder?.escaped({ node, error, message, place });
   }
 
   /** Each life starts again with nothing run. */

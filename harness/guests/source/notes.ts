@@ -13,7 +13,7 @@ export type SourceNote =
   | readonly ['turn', thread: number, statements: readonly Frame[]]
   | readonly ['caught' | 'crashed', error: string, frames: readonly Frame[]]
   /** `elsewhere` is the line of a library or a compiled program, such as `raft.log:12`, or empty. */
-  | readonly ['uncaught', error: string, frames: readonly Frame[], elsewhere: string]
+  | readonly ['uncaught', error: string, frames: readonly Frame[], elsewhere: string, message?: string]
   | readonly ['interrupted', thread: number, frames: readonly Frame[]]
   /** Completes the thread's latest interruption. */
   | readonly ['meanwhile', thread: number, ran: Meanwhile]
@@ -25,7 +25,7 @@ export const framesMax = 10;
 
 export function isSourceNote(note: unknown): note is SourceNote {
   if (!Array.isArray(note)) return false;
-  const [kind, first, second, third] = note as unknown[];
+  const [kind, first, second, third, fourth = ''] = note as unknown[];
   switch (kind) {
     case 'site':
       return areFrames(first) && areFrames(second);
@@ -35,7 +35,7 @@ export function isSourceNote(note: unknown): note is SourceNote {
     case 'crashed':
       return isName(first) && areFrames(second);
     case 'uncaught':
-      return isName(first) && areFrames(second) && isName(third);
+      return isName(first) && areFrames(second) && isName(third) && isName(fourth);
     case 'turn':
     case 'interrupted':
       return Number.isSafeInteger(first) && areFrames(second);

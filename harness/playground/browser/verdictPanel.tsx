@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { capitalised } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
-import { Advice } from '../../../reports/panels/advice.tsx';
+import { Advice, adviceIn } from '../../../reports/panels/advice.tsx';
 import { validityClass, VerdictIcon } from '../../../reports/panels/validity.tsx';
 import { en } from '../../../reports/story/en.ts';
 import { invariantName } from '../../../reports/story/invariantNames.ts';
@@ -54,7 +54,7 @@ export function VerdictPanel({
         <h2>{capitalised(visible(headline, 200))}</h2>
       </div>
       {what !== '' && <p class="lead">{visible(what, 700)}</p>}
-      {explanation && <Advice explanation={explanation} />}
+      {explanation && <Advice parts={adviceIn(explanation)} />}
       <p class="note">{notes.filter(Boolean).join(' ')}</p>
       {playground.isFull && <p class="warning">{words.full}</p>}
     </header>

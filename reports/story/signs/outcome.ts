@@ -75,16 +75,6 @@ export function passedProxy({ context }: Outcome): boolean {
   return context.config?.submission?.manifest.proxy !== undefined;
 }
 
-/** What servers respond with when a handler throws: the status, alone or with its standard page. */
-const standardResponse = /^500\W*$|internal server error|<!doctype|<html/i;
-
-/** Whether the node printed an exception, and did not go on to respond in its own words. */
-export function threw({ witness: { request }, exception }: Outcome): boolean {
-  if (exception === undefined) return false;
-  const { error = '' } = request.operation.operation.completion ?? {};
-  return !hasStatus(error, 500) || standardResponse.test(error);
-}
-
 /** Shorter than the timeouts that programs put on requests to their peers. */
 const waitNsMin = 100e6;
 

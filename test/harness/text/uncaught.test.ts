@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import { errorLineIn } from '../../../harness/text/errorLine.ts';
-import { uncaughtIn, uncaughtWarnings } from '../../../harness/text/uncaught.ts';
+import {
+  exceptionsIn,
+  isNetworkError,
+  uncaughtIn,
+  uncaughtWarnings,
+} from '../../../harness/text/uncaught.ts';
 
 const traceback = (error: string, line = 12): string => `Traceback (most recent call last):
   File "/usr/lib/python3.11/threading.py", line 1038, in _bootstrap_inner
@@ -83,5 +88,48 @@ describe('the uncaught exceptions in what a node printed', () => {
       'an uncaught KeyError at node.py:12 ended a thread or a callback of a node',
       'an uncaught KeyError at node.py:20 ended a thread or a callback of a node',
     ]);
+  });
+});
+
+describe('the exceptions that a node printed', () => {
+  const read = (output: string): readonly string[] =>
+    exceptionsIn(output).map(
+      ({ ended = '-', error, place, message }) => `${ended} ${error} ${place} ${message}`,
+    );
+
+  it('are each read once, with their message and what they ended', () => {
+    const chain = `${traceback('OSError: a')}\nDuring handling of the above exception, another occurred:\n\n`;
+    const output = [thread, chain, traceback("KeyError: 'k'"), handler, traceback('TypeError: t', 5)];
+    assert.deepEqual(read(output.join('') + traceback('ValueError', 9)), [
+      "thread KeyError node.py:12 'k'",
+      'request TypeError node.py:5 t',
+      '- ValueError node.py:9 ',
+    ]);
+  });
+
+  it('include those of JavaScript and Go, at the line of the program', () => {
+    const javascript = `TypeError: x is not iterable
+    at new Map (<anonymous>)
+    at merge (file:///home/ana/node.mjs:31:9)
+DOMException [TimeoutError]: The operation was aborted
+    at node:internal/deps/undici/undici:13510:13
+no Error here
+`;
+    const go = `panic: assignment to entry in nil map
+
+goroutine 7 [running]:
+main.merge(...)
+\t/home/ana/main.go:44 +0x1d
+`;
+    assert.deepEqual(read(javascript + go), [
+      '- TypeError node.mjs:31 x is not iterable',
+      '- TimeoutError  The operation was aborted',
+      '- panic main.go:44 assignment to entry in nil map',
+    ]);
+  });
+
+  it('are of the network only if a call failed', () => {
+    assert(isNetworkError({ error: 'TypeError', message: 'fetch failed' }));
+    assert(!isNetworkError({ error: 'NameError', message: "name 'timeout' is not defined" }));
   });
 });

@@ -140,10 +140,6 @@ const steps = {
     es: ({ text, times, steps }) =>
       `${text} (${steps > 1 ? `los últimos ${steps} pasos, ` : ''}${times} veces)`,
   }),
-  'function.printed': entry<Texts<'node'>>({
-    en: ({ node }) => `${node} printed`,
-    es: ({ node }) => `${node} imprimió`,
-  }),
   'function.more-steps': entry<{ count: number }>({
     en: ({ count }) => (count === 1 ? '1 more step' : `${count} more steps`),
     es: ({ count }) => (count === 1 ? '1 paso más' : `${count} pasos más`),

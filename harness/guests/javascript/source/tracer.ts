@@ -111,7 +111,9 @@ export class Tracer {
     if (this.hasEnded) return;
     const { name, stack } = orElse(() => nameAndStackOf(error), { name: undefined, stack: undefined });
     const frames = typeof stack === 'string' ? this.framesIn(stack).slice(0, framesMax) : [];
-    this.machine.note(['uncaught', typeof name === 'string' ? name : typeof error, frames, '']);
+    // The stack starts with the message. Reading `message` itself could run the program's getter.
+    const message = typeof stack === 'string' ? (/^[^\n:]*: (.{0,400})/.exec(stack)?.[1] ?? '') : '';
+    this.machine.note(['uncaught', typeof name === 'string' ? name : typeof error, frames, '', message]);
   }
 
   /** Reports the statements that ran. */

@@ -12,8 +12,8 @@ from typing import Any, Callable, Tuple
 from . import failed_calls, host, kernel, sites
 from .patching import replace, when_imported
 
-# The exception's type, the program's innermost frame if it has one, and the innermost line of a library.
-Description = Tuple[str, Tuple[sites.Frame, ...], str]
+# The exception's type, the program's innermost frame if it has one, the innermost line of a library, and its message.
+Description = Tuple[str, Tuple[sites.Frame, ...], str, str]
 
 # A task or a job holds its exception for whoever asks. It counts once nobody has asked for this long.
 UNASKED_US = 500_000
@@ -32,7 +32,8 @@ class _Held:
 # The debugger's. Each gets an exception, and whether it has ended the main thread.
 listeners: list[Callable[[BaseException, bool], None]] = []
 
-_noted: set[Description] = set()
+# Without their messages, which may differ each time.
+_noted: set[tuple[object, ...]] = set()
 _tasks: list[weakref.ref[Any]] = []
 _held: list[_Held] = []
 # Those that had failed at the previous sweep.
@@ -46,7 +47,7 @@ def note(error: BaseException | None) -> None:
     if not isinstance(error, Exception):
         return
     description = _describe(error)
-    if description not in _noted:
+    if description[:-1] not in _noted:
         tell_listeners(error, is_fatal=False)
     _emit(description)
 
@@ -70,12 +71,14 @@ def _describe(error: Exception) -> Description:
     own = sites.frames_of((frame.f_code, line) for frame, line in stack)
     installed = [(frame, line) for frame, line in stack if "-packages/" in frame.f_code.co_filename]
     lines = [f"{frame.f_globals.get('__name__')}:{line}" for frame, line in installed[:1]]
-    return type(error).__name__, tuple(own[:1]), "".join(lines)
+    # `str(error)` could run the program's code.
+    texts = [one for one in error.args if type(one) is str]
+    return type(error).__name__, tuple(own[:1]), "".join(lines), "".join(texts[:1]).partition("\n")[0][:400]
 
 
 def _emit(description: Description) -> None:
-    if description not in _noted:
-        _noted.add(description)
+    if description[:-1] not in _noted:
+        _noted.add(description[:-1])
         host.emit("note", ["uncaught", *description])
 
 

@@ -15,7 +15,7 @@ import {
   type Observations,
   type TrialFinding,
 } from '../../../../harness/grading/trials/outcome.ts';
-import { leftBehindAdvice, stallAdvice } from '../../../../reports/grade/stall.ts';
+import { leftBehindReason, stallReason } from '../../../../reports/grade/stall.ts';
 import { historyOf } from '../histories.ts';
 import { invalid, resultsOf, unknown, valid } from '../verdicts.ts';
 
@@ -149,8 +149,11 @@ describe('the finding of a simulated run', () => {
   it('is unavailability after a stall or without recovery', () => {
     const stall = { kind: 'stall', node: 'n1', timeNs: 0, explanation: '' };
     for (const [results, words] of [
-      [resultsOf({}, { valid: false, internalFailure: stall }), stallAdvice],
-      [resultsOf({}, { valid: false, internalFailure: { ...stall, isLeftBehind: true } }), leftBehindAdvice],
+      [resultsOf({}, { valid: false, internalFailure: stall }), { why: stallReason }],
+      [
+        resultsOf({}, { valid: false, internalFailure: { ...stall, isLeftBehind: true } }),
+        { why: leftBehindReason },
+      ],
       [lacking('no-write'), { why: 'no-write' }],
     ] as const)
       assert.deepEqual(
