@@ -5,6 +5,7 @@ import type { KeyLine, Place, SourceTrace } from '../../harness/contract/source.
 import { visible } from '../data/text.ts';
 import type { FailedRun, Violation } from '../story/failedRun.ts';
 import { rolesOf, withOwnNames } from '../story/names.ts';
+import { programErrors } from '../story/programErrors.ts';
 import { occasionsOf } from './occasions.ts';
 import { functionOf } from './plumbing.ts';
 import { rankFunctions } from './ranking.ts';
@@ -42,7 +43,12 @@ export function functionsBehind(
   const source = run.trace?.source;
   if (source?.turns === undefined) return [];
   const timeline = new Timeline(run, source, source.turns);
-  const certain = certainLines(run, source, violation, language);
+  const certain = [
+    ...certainLines(run, source, violation, language),
+    ...thrownLines(run, source, violation, language),
+  ]
+    .filter(({ calls }, at, all) => all.findIndex((one) => isSame(one.calls[0]!, calls[0]!)) === at)
+    .slice(0, functionsMax);
   const named = new Set(certain.map(({ calls }) => functionOf(calls[0]!)));
   const ranked = rankFunctions(timeline, occasionsOf(timeline, violation), named, functionsMax - named.size);
   const others = ranked.map((one) => ({
@@ -70,6 +76,26 @@ function certainLines(
   const race = interruptions.findLast((one) => one.meanwhile === 'same-assignment' && one.timeNs <= untilNs);
   const line = crash ? errorLine(crash, words) : race && interruptionLine(race, words);
   return line === undefined ? [] : [{ what: line.what, calls: line.calls.slice(0, 1), before: [] }];
+}
+
+/** The account has these errors in full, with their lines, so their functions count among the three. */
+function thrownLines(
+  run: FailedRun,
+  { turns, errors }: SourceTrace,
+  violation: Violation | undefined,
+  language: Language,
+): readonly KeyLine[] {
+  const known = [...(turns?.statements ?? []), ...errors.flatMap(({ places }) => places)];
+  return programErrors(run, violation).flatMap(({ node, place: text }) => {
+    // A traceback is read without the folders of its files.
+    const place = known.find(({ file, line }) => `/${file}:${line}`.endsWith(`/${text}`));
+    const what = sourceWords[language].reasons.threw(node);
+    return place === undefined ? [] : [{ what, calls: [place], before: [] }];
+  });
+}
+
+function isSame(one: Place, other: Place): boolean {
+  return functionOf(one) === functionOf(other);
 }
 
 /** `108–110, 112` */

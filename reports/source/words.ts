@@ -16,6 +16,7 @@ const english = {
   topLevel: 'top level',
   reasons: {
     ran: (node: string, time: string) => `${node} ran it at ${time}`,
+    threw: (node: string) => `${node} had an exception here`,
     started: (node: string) => `${node} ran it while the cluster started`,
     restarted: (node: string, time: string) => `${node} ran it when it started again, at ${time}`,
     silence: (node: string, time: string) =>
@@ -52,6 +53,7 @@ export const sourceWords: ByLanguage<SourceWords> = {
     topLevel: 'nivel superior',
     reasons: {
       ran: (node, time) => `${node} lo ejecutó a los ${time}`,
+      threw: (node) => `${node} tuvo aquí una excepción`,
       started: (node) => `${node} lo ejecutó durante el arranque del clúster`,
       restarted: (node, time) => `${node} lo ejecutó al volver a arrancar, a los ${time}`,
       silence: (node, time) =>

@@ -81,6 +81,11 @@ describe('the functions behind two leaders', () => {
     assert.deepEqual(text?.match(/^\w+/gm), ['add', 'count', 'on_vote']);
   });
 
+  it('include that of an uncaught exception', () => {
+    const uncaught = [{ node: 'n1', timeNs: ms, error: 'KeyError', message: '', place: 'node.py:40' }];
+    assert.deepEqual(textOf({ uncaught })?.match(/^\w+/gm), ['tick', 'count', 'on_vote']);
+  });
+
   it('are unknown if no turn was recorded', () => {
     assert.equal(textOf({ turns: { statements, paths, all: [] } }), undefined);
   });
