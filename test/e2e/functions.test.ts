@@ -58,7 +58,7 @@ describe('a test function', function () {
           `A note must survive: expected 'hi', but got 'nothing' (${placeOf('forgets')})`,
           '1: n1 ← POST /save {"note":"<b>hi</b>"} → 200. Step 2: cut off n2.',
           '8: wait 100 ms. Step 9: start n1 on an empty disk.',
-          `--test ${here}/wrong.mjs:forgets`,
+          command === 'sim' ? `--replay ${folder()}` : `--test ${here}/wrong.mjs:forgets`,
         );
         const report = readFileSync(join(folder(), 'latest', 'report.html'), 'utf8');
         assertSays(report, 'A note must survive', 'marks the last request before the assertion');

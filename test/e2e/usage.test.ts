@@ -180,7 +180,7 @@ describe('bad input', () => {
     const [all, one, misspelt] = await Promise.all(
       [[], ['quorum'], ['qorum']].map((name) => runCommand(['jepsen', 'list', ...name])),
     );
-    assert.match(all?.stdout ?? '', /^models\n {2}raft: /);
+    assert.match(all?.stdout ?? '', /^models\n {2}raft, /);
     assert.match(one?.stdout ?? '', /^quorum: .*\n {2}claims /);
     assert.doesNotMatch(one?.stdout ?? '', /^eventual: /m);
     assert.match(misspelt?.stderr ?? '', /mean 'quorum'/);

@@ -118,7 +118,7 @@ describe('sim with a compiled program', () => {
     return withIdServer('{ __asm__("rdrand %0" : "=r"(id)); return dprintf(2, "%d", id); }', async (args) => {
       const { code, stdout, stderr } = await runCommand([...args, '--seeds', '1']);
       assert.equal(code, 1, stderr);
-      assert.match(stdout, /did not repeat[^]*Seed 1, not shrunk/);
+      assert.match(stdout, /Seed 1, not shrunk[^]*did not repeat/);
     });
   });
 
