@@ -22,6 +22,8 @@ export interface RunView extends Coded {
   /** Time since the start of the run, and time left until the limit (0 once it has passed). */
   readonly elapsedMs: number;
   readonly remainingMs: number;
+  /** Set once the healed cluster has accepted no write. If it accepts none for this much longer, it has stalled. */
+  readonly stallLimitMs?: number;
   /** Client operations so far, by outcome; `open` are in flight. */
   readonly operations: {
     readonly ok: number;

@@ -97,7 +97,7 @@ export class Runner implements Run {
 
   /** A snapshot of the run. */
   view(nowNs: number): RunView {
-    const { port, clients, faults, director } = this.parts;
+    const { port, clients, faults, director, progress } = this.parts;
     const now = Math.max(port.nowNs, nowNs);
     const elapsedMs = port.elapsedMs(now);
     const { leader, term, changes, elections } = faults.leaderWatch;
@@ -106,6 +106,7 @@ export class Runner implements Run {
       phase: this.phase,
       elapsedMs,
       remainingMs: Math.max(0, this.timeLimitMs - elapsedMs),
+      ...(progress.finalLimitMs !== undefined && { stallLimitMs: progress.finalLimitMs }),
       ...clients.view(now),
       activeFaults: faults.active,
       leader,

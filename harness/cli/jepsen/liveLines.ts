@@ -114,10 +114,10 @@ function progressLine({ config, view, language }: LiveState, columns: number): L
   const hasAbsences = view.phase === 'faults' && config.schedule?.some(isOfAbsences) === true;
   const after = hasAbsences ? words.takingEachNode : words.limitReached;
   const elapsed = seconds(view.elapsedMs);
-  const time =
-    view.remainingMs > 0
-      ? `${words.elapsed(elapsed, config.timeLimitSeconds)}, ${words.left(seconds(view.remainingMs))}`
-      : `${elapsed}, ${after}`;
+  const left = `${words.elapsed(elapsed, config.timeLimitSeconds)}, ${words.left(seconds(view.remainingMs))}`;
+  // A run with a violation skips the time that is left.
+  const beforeLimit = view.phase === 'warm-up' || view.phase === 'faults' ? left : elapsed;
+  const time = view.remainingMs > 0 ? beforeLimit : `${elapsed}, ${after}`;
   return [
     { text: '━'.repeat(done), style: 'green' },
     { text: '─'.repeat(size - done), style: 'dim' },

@@ -149,6 +149,8 @@ export class LiveView {
     if (before?.phase !== view.phase && !(this.hasSituations && phasesAroundSituations.includes(view.phase)))
       this.event(view.elapsedMs, `${words.phase} ${words.phaseName(view.phase)}`);
     if (isSilent(view) && !(before && isSilent(before))) this.event(view.elapsedMs, words.silent);
+    if (view.stallLimitMs !== undefined && before?.stallLimitMs === undefined)
+      this.event(view.elapsedMs, words.awaitingWrite(Math.round(view.stallLimitMs / 1000)));
     if (this.isTerminal) {
       if (performance.now() - this.paintedMs >= repaintIntervalMs) this.paint();
     } else if (view.elapsedMs - this.progressMs >= progressIntervalMs) {

@@ -20,6 +20,7 @@ export function* finalDemand(run: FinishedRun, options: RunnerOptions): Iterable
   if (atEnd === undefined || !progress.isDemandedOf(roster.nodes) || !hasWholeRoster(history)) return;
   const isStuck = faultEventsIn(history).some((event) => event.kind === 'recovery-write' && !event.ok);
   if (atEnd === 'if-stuck' && !isStuck) return;
+  progress.finalLimitMs = progress.limitMs;
   yield scriptStep(progress.demand(roster.nodes), port.inMs(2 * progress.limitMs));
 }
 

@@ -73,6 +73,8 @@ export class ProgressCheck {
   paceMs: number;
   /** Once it is set, nothing more is demanded. */
   stall: InternalFailure | undefined;
+  /** The limit of the demand that ends a run, once that has begun. */
+  finalLimitMs: number | undefined;
   /** What the checks could not decide. These are warnings that a campaign's summary shows too, and are not part of the hash. */
   readonly caveats: Phrase[] = [];
   /** The probes that later checks sent to keys of their own. */

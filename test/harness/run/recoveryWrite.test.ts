@@ -76,6 +76,8 @@ describe('a write after the faults', () => {
     assert.match(stallOf(Infinity, real), /^no write succeeded at n1, n2 and n3 for 20 s/);
     assert.match(stallOf(Infinity, { stalls: { atEnd: 'if-stuck' } }), /^no write succeeded .* for 20 s/);
     assert.equal(stallOf(limitMs + 25_000, real), undefined);
+    const { runner } = alteredRun(raft, register, { schedule }, rejectingUntil(Infinity), real);
+    assert.equal(runner.view(0).stallLimitMs, 20_000);
     // A system that does not claim to survive the faults.
     assert.equal(stallOf(Infinity, { isLive: true }), undefined);
   });

@@ -138,6 +138,10 @@ describe('the live block', () => {
     assert.doesNotMatch(lines.join('\n'), /leader|of 30 s/);
   });
 
+  it('shows no time left once a run has skipped it', () => {
+    assert.doesNotMatch(renderLive(stateOf(viewAt(9_000, { phase: 'final-reads' })), 100).join(), / left/);
+  });
+
   it('says when there is no leader and no latency yet', () => {
     assert.equal(leaderText({ leader: null, term: null }, 'en'), 'no leader known');
     const lines = renderLive(stateOf(viewAt(1, { leader: null, latencyMs: null })), 100).join('\n');
@@ -183,6 +187,13 @@ describe('the live view in a terminal', () => {
 });
 
 describe('the live view without a terminal', () => {
+  it('says once how long it waits for a write', () => {
+    const text = outputOf(new FakeStream(false), (live) => {
+      for (const atMs of [100, 200]) live.onView(viewAt(atMs, { stallLimitMs: 60_000 }));
+    });
+    assert.equal(text.match(/waiting up to 60 s more for a write/g)?.length, 1);
+  });
+
   it('writes one line for each change of phase, fault and leader', () => {
     const text = outputOf(new FakeStream(false), (live) => {
       live.onView(viewAt(100, { phase: 'warm-up' }));
