@@ -11,15 +11,17 @@ export interface Call {
   readonly reply?: Transit | undefined;
   /** Whether other such requests got replies, and the lines that were read show none to this one within a second. */
   readonly isUnanswered: boolean;
-  /** How many equal calls this one stands for, and when the last of them was sent. */
+  /** How many equal calls were read, and when the last of them was sent. */
   readonly count: number;
   readonly lastNs: number;
 }
 
 /** The requests on one link that await a reply. After a reply that fits several of them, only their number is known. */
 interface Waiting {
-  readonly requests: readonly Transit[];
-  readonly isInDoubt: boolean;
+  requests: readonly Transit[];
+  isInDoubt: boolean;
+  /** The replies so far that fitted only one request, each with that request. */
+  pairs: (readonly [request: Transit, reply: Transit])[];
 }
 
 /** A request that has waited this long is taken to be abandoned. */
@@ -36,18 +38,22 @@ export function callsIn(records: readonly MessageRecord[]): readonly Call[] {
   for (const lines of byConnection) {
     const waiting = new Map<string, Waiting>();
     for (const transit of transitsOf(lines)) {
-      const request = pair(transit, waiting);
-      if (request === undefined) transits.push(transit);
-      else replies.set(request, transit);
+      transits.push(transit);
+      pair(transit, waiting);
     }
-    for (const { requests, isInDoubt } of waiting.values()) if (!isInDoubt) open.push(...requests);
+    for (const { requests, isInDoubt, pairs } of waiting.values()) {
+      if (!isInDoubt) open.push(...requests);
+      for (const [request, reply] of pairs) replies.set(request, reply);
+    }
   }
+  const paired = new Set(replies.values());
   const answered = new Set([...replies.keys()].map(typeOf));
   const dueNs = (records.at(-1)?.timeNs ?? 0) - 1e9;
   const unanswered = new Set(
     open.filter((each) => answered.has(typeOf(each)) && each.arrivalsNs[0]! < dueNs),
   );
   return transits
+    .filter((transit) => !paired.has(transit))
     .sort((one, other) => one.sentNs - other.sentNs)
     .map((sent) => ({
       sent,
@@ -62,34 +68,39 @@ export function typeOf(transit: Transit): Json | undefined {
   return fieldsOf(transit.message)['type'] ?? bodyOf(transit)['type'];
 }
 
-/** Adds a request to those that wait, or removes and returns the one that a reply answers. */
-function pair(transit: Transit, waiting: Map<string, Waiting>): Transit | undefined {
+/** Adds a request to those that wait, or removes the one that a reply answers. */
+function pair(transit: Transit, waiting: Map<string, Waiting>): void {
   const { type, request } = fieldsOf(transit.message);
   const { msg_id: id, in_reply_to: answered } = bodyOf(transit);
   const isReply = isResponse(transit);
   const name = JSON.stringify(isReply ? [transit.to, request ?? answered] : [transit.from, type ?? id]);
-  const { requests: earlier = [], isInDoubt = false } = waiting.get(name) ?? {};
-  const requests = earlier.filter(({ sentNs }) => transit.sentNs - sentNs < waitNsMax);
+  const link = waiting.get(name) ?? { requests: [], isInDoubt: false, pairs: [] };
+  waiting.set(name, link);
+  const requests = link.requests.filter(({ sentNs }) => transit.sentNs - sentNs < waitNsMax);
   if (!isReply) {
-    if (transit.arrivalsNs.length > 0)
-      waiting.set(name, {
-        requests: [...requests.slice(-8), transit],
-        isInDoubt: isInDoubt && requests.length > 0,
-      });
-    return undefined;
+    if (isLost(transit)) return;
+    link.requests = [...requests.slice(-8), transit];
+    link.isInDoubt &&= requests.length > 0;
+    return;
   }
   const arrived = requests.filter(({ arrivalsNs }) => arrivalsNs[0]! <= transit.sentNs);
-  const isCertain = !isInDoubt && arrived.length === 1;
-  waiting.set(name, { requests: requests.filter((each) => each !== arrived[0]), isInDoubt: !isCertain });
-  return isCertain ? arrived[0] : undefined;
+  link.requests = requests.filter((each) => each !== arrived[0]);
+  link.isInDoubt ||= arrived.length !== 1;
+  if (!link.isInDoubt) link.pairs.push([arrived[0]!, transit]);
+  // A request was open that is not among the lines. Without ids, any earlier reply may have been the one to it.
+  if (arrived.length === 0 && request !== undefined) link.pairs = [];
 }
 
 /** Each call that differs from all earlier ones in more than its ids, standing for those that repeat it. */
 export function distinct(calls: readonly Call[]): readonly Call[] {
-  const equal = groupedBy(calls, (call) =>
-    textOf(call, (name, value) => (isCounter(name, value) ? null : value)),
-  );
-  return equal.map((group) => ({ ...group[0]!, count: group.length, lastNs: group.at(-1)!.lastNs }));
+  return groupedBy(calls, textWithoutIds).map((group) => {
+    const repeats = group[0]!.isUnanswered ? group.filter(({ isUnanswered }) => isUnanswered) : group;
+    return { ...group[0]!, count: repeats.length, lastNs: repeats.at(-1)!.lastNs };
+  });
+}
+
+export function textWithoutIds(call: Call): string {
+  return textOf(call, (name, value) => (isCounter(name, value) ? null : value));
 }
 
 /** Equal for calls that differ only in their numbers, such as the heartbeats on a link or the refusals of a vote. */

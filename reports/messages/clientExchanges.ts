@@ -7,7 +7,7 @@ import type { Language } from '../../harness/contract/language.ts';
 import { message, phraseIn } from '../../harness/contract/messages/index.ts';
 import { visible } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { resultsMax, type FindMessages } from './transit.ts';
+import { isClient, resultsMax, type FindMessages } from './transit.ts';
 
 interface Exchange {
   readonly request: JsonObject;
@@ -16,7 +16,6 @@ interface Exchange {
 
 const quotedMax = 2;
 const quotedLengthMax = 200;
-const clientName = /^c\d+$/;
 
 /** The types of request of the operations that Maelstrom names otherwise. */
 const requestTypes: Readonly<Record<string, readonly string[]>> = {
@@ -72,8 +71,8 @@ function exchangesDuring(
   const node = operation.completion?.node;
   if (node === undefined) return [];
   const records = find(startNs, endNs, (line) => line.includes(`"${node}"`) && /"c\d+"/.test(line));
-  const requests = records.filter(({ from, to }) => to === node && clientName.test(from));
-  const responses = records.filter(({ to }) => clientName.test(to));
+  const requests = records.filter(({ from, to }) => to === node && isClient(from));
+  const responses = records.filter(({ to }) => isClient(to));
   // A long message is logged as text, and may be the one in question.
   if (records.length >= resultsMax || responses.some((one) => typeof one.message === 'string')) return [];
   return requests.flatMap((sent) => {

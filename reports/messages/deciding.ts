@@ -3,6 +3,7 @@ import { withShortBase64 } from '../../harness/base/base64.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../harness/base/json.ts';
 import type { Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
+import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import { message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
 import { shortened, truncated } from '../data/text.ts';
 import type { FailedRun, Violation } from '../story/failedRun.ts';
@@ -13,7 +14,7 @@ import { exchangeLines } from './clientExchanges.ts';
 import { partAbout } from './contents.ts';
 import { decidingCalls } from './decidingCalls.ts';
 import { oddResponses } from './oddResponses.ts';
-import { contentOf, finderOf, isMaelstrom, type Transit } from './transit.ts';
+import { contentOf, finderOf, isMaelstrom, type FindMessages, type Transit } from './transit.ts';
 
 const bodyLengthMax = 150;
 /** What is left of a body after abridging it may still be a little longer. */
@@ -31,10 +32,12 @@ export function decidingMessages(
     ? observationsOf(violation.diagnosis.witness).map(({ operation }) => operation)
     : [];
   const key = operations[0]?.operation.invocation.key;
-  const exchanges =
-    run.config?.maelstrom === undefined ? [] : exchangeLines(operations, finderOf(run), language);
+  const find = finderOf(run);
+  const exchanges = run.config?.maelstrom === undefined ? [] : exchangeLines(operations, find, language);
   const responses = violation === undefined ? [] : oddResponses(violation, run, language);
-  const calls = decidingCalls(run, violation).map((call) => lineOf(call, key, run, language));
+  const calls = decidingCalls(run, violation)
+    .flatMap((call) => splitAtGap(call, find!))
+    .map((call) => lineOf(call, key, run, language));
   const lines = [...exchanges, ...responses, ...calls];
   if (lines.length === 0) return undefined;
   return {
@@ -43,19 +46,40 @@ export function decidingMessages(
   };
 }
 
+/** The reply after a gap in the log may answer a request that was sent in that gap. */
+function splitAtGap(call: Call, find: FindMessages): readonly Call[] {
+  const { sent, reply } = call;
+  if (reply === undefined || find.isComplete?.(sent.sentNs, reply.sentNs) !== false) return [call];
+  return [sent, reply].map((each) => ({ sent: each, isUnanswered: false, count: 1, lastNs: each.sentNs }));
+}
+
+/** The rest of the log about a message that a fault stopped. It may have arrived after the lines that were read. */
+function linesSince(
+  { from, to, sentNs, stoppedNs = sentNs, message: content }: Transit,
+  find: FindMessages,
+): readonly MessageRecord[] {
+  return find(stoppedNs, Infinity, (line) => line.includes(`"sentNs":${sentNs}`)).filter(
+    (line) =>
+      line.from === from && line.to === to && JSON.stringify(line.message) === JSON.stringify(content),
+  );
+}
+
 function lineOf(
   { sent, reply, isUnanswered, count, lastNs }: Call,
   key: string | undefined,
   run: FailedRun,
   language: Language,
 ): string {
+  const find = finderOf(run)!;
   const format = new Intl.NumberFormat(language, { minimumFractionDigits: 3, useGrouping: false });
   const seconds = (timeNs: number): string => format.format(timeNs / 1e9);
   const describe = (transit: Transit, sinceNs: number): Phrase => {
     const content = quoted(transit, key);
-    const arrivedNs = transit.arrivalsNs[0] ?? 0;
-    if (isLost(transit)) return message('call.lost', { content });
-    return arrivedNs - sinceNs < lateNsMin
+    const since = isLost(transit) ? linesSince(transit, find) : [];
+    const arrivedNs = transit.arrivalsNs[0] ?? since.find(({ fate }) => fate === 'arrived')?.timeNs;
+    if (arrivedNs === undefined)
+      return message(since.some(({ fate }) => fate === 'dropped') ? 'call.lost' : 'call.held', { content });
+    return !isLost(transit) && arrivedNs - sinceNs < lateNsMin
       ? content
       : message('call.late', { content, seconds: seconds(arrivedNs) });
   };
@@ -64,7 +88,7 @@ function lineOf(
   );
   const parts = [`${seconds(sent.sentNs)} s  ${from} → ${to}: `, describe(sent, sent.sentNs)];
   if (reply !== undefined) parts.push(message('call.reply', { reply: describe(reply, sent.arrivalsNs[0]!) }));
-  if (isUnanswered && finderOf(run)?.isComplete?.(sent.sentNs, sent.arrivalsNs[0]! + 1e9) === true)
+  if (isUnanswered && find.isComplete?.(sent.sentNs, sent.arrivalsNs[0]! + 1e9) === true)
     parts.push(message('call.unanswered'));
   if (count > 1) parts.push(message('call.repeated', { count, seconds: seconds(lastNs) }));
   return parts.map((part) => phraseIn(part, language)).join('');
@@ -74,13 +98,18 @@ function lineOf(
 function quoted(transit: Transit, key: string | undefined): string {
   const whole = isMaelstrom(transit) ? contentOf(transit) : transit.message;
   const { type, request, status: _status, headers: _headers, body, ...own } = fieldsOf(whole);
-  if (typeof type !== 'string') return shortened(abridged(whole, key), quotedLengthMax);
+  if (typeof type !== 'string') return bodyText(whole, key);
   const name =
     typeof request === 'string' && type.startsWith(`${request} `) ? type.slice(request.length + 1) : type;
   const { type: _type, ...fields } = fieldsOf(whole);
   const rest = body === undefined ? (request === undefined ? fields : own) : body;
-  const text = abridged(rest, key);
-  return text === '{}' ? truncated(name, 60) : `${truncated(name, 60)} ${shortened(text, quotedLengthMax)}`;
+  const text = bodyText(rest, key);
+  return text === '{}' ? truncated(name, 60) : `${truncated(name, 60)} ${text}`;
+}
+
+/** It is escaped before it is shortened, because an escape is several times as long as its character. */
+function bodyText(json: Json, key: string | undefined): string {
+  return shortened(truncated(abridged(json, key), Infinity), quotedLengthMax);
 }
 
 /** As JSON. Of a long list or store, only what is about the key, or else its last item. */

@@ -10,7 +10,7 @@ import type { TimedOperation } from '../data/view.ts';
 import type { FailedRun, Violation } from '../story/failedRun.ts';
 import { isRead, observationOf, readNames } from '../story/observations.ts';
 import { observationsOf } from '../story/witness.ts';
-import { callsIn, distinct, isLost, partsOf, shapeOf, typeOf, type Call } from './calls.ts';
+import { callsIn, distinct, isLost, partsOf, shapeOf, textWithoutIds, typeOf, type Call } from './calls.ts';
 import { lostValueIn, writtenBy } from './trace.ts';
 import {
   carries,
@@ -52,7 +52,7 @@ function takeTurns(answers: Answers): readonly Call[] {
   const chosen = new Map<string, Call>();
   for (let turn = 0; turn < callsMax; turn++)
     for (const call of answers.flatMap((calls) => calls[turn] ?? [])) {
-      const name = JSON.stringify(partsOf(call).map(({ from, to, message }) => [from, to, message]));
+      const name = textWithoutIds(call);
       if (chosen.size < callsMax && !chosen.has(name)) chosen.set(name, call);
     }
   return [...chosen.values()].sort((one, other) => one.sent.sentNs - other.sent.sentNs);
@@ -137,7 +137,8 @@ function behindViolation(violation: Violation, run: FailedRun, find: FindMessage
     partsOf(call).some((each) => each.to === reader && isAboutKey(each)),
   );
   const hasArrived = carriers[0]?.some((call) => readers.some((node) => reaches(call, node))) === true;
-  const isTraced = carriers.some((each) => each.length > 0);
+  // A total that equals an amount need not come from that addition.
+  const isTraced = witness.kind !== 'sum' && carriers.some((each) => each.length > 0);
   return [
     ...carriers.map((each, at) => each.slice(0, at === 0 ? 4 : readers.length - 1)),
     asked.slice(0, 2),
@@ -258,20 +259,27 @@ function lastCalls(span: Span, find: FindMessages): readonly Call[] {
   return callsIn(lastLines(span, find));
 }
 
-/** Reads backwards in steps that double, because a search returns only the first lines of a long interval. */
+/** Reads backwards in steps that double. Each counts its lines first, because a search returns only the first of too many. */
 function lastLines(
   { fromNs, toNs }: Span,
   find: FindMessages,
   isWanted?: (line: string) => boolean,
 ): readonly MessageRecord[] {
   let lines: readonly MessageRecord[] = [];
+  const isKept = (line: string): boolean => isMessage(line) && isWanted?.(line) !== false;
   const earliestNs = Math.max(0, fromNs);
   for (let endNs = toNs, stepNs = secondNs / 4; endNs >= earliestNs && lines.length < linesMax; stepNs *= 2) {
     const startNs = Math.max(earliestNs, endNs - stepNs);
-    lines = [...find(startNs, endNs, (line) => isMessage(line) && isWanted?.(line) !== false), ...lines];
+    let count = 0;
+    find(startNs, endNs, (line) => {
+      if (isKept(line)) count++;
+      return false;
+    });
+    const room = linesMax - lines.length;
+    if (count > 0) lines = [...find(startNs, endNs, (line) => isKept(line) && count-- <= room), ...lines];
     endNs = startNs - 1;
   }
-  return lines.slice(-linesMax);
+  return lines;
 }
 
 /** A filter on raw lines. It leaves out the connections that a fault refused, and messages of which only the size is known. */

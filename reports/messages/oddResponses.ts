@@ -3,6 +3,7 @@ import type { Language } from '../../harness/contract/language.ts';
 import { message, phraseIn } from '../../harness/contract/messages/index.ts';
 import { decodeError } from '../../harness/contract/operationError.ts';
 import { describeRequest } from '../data/describe.ts';
+import { errorText } from '../data/outcomes.ts';
 import { visible } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
 import type { FailedRun, Violation } from '../story/failedRun.ts';
@@ -26,7 +27,7 @@ export function oddResponses(violation: Violation, run: FailedRun, language: Lan
   return [...refused, ...(unusable ? [unusable] : [])].map((each) => {
     const node = visible(observationOf(each).node ?? '?', 30);
     const request = describeRequest(each.operation, language);
-    const error = visible(errorOf(each), errorLengthMax);
+    const error = visible(errorText(errorOf(each), language), errorLengthMax);
     return phraseIn(message('call.answered', { node, request, error }), language);
   });
 }

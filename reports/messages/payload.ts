@@ -16,7 +16,7 @@ export function isKey(json: Json | undefined, key: string, isNumbered: boolean):
   return json === key || (isNumbered && /\d$/.test(key) && String(json) === key.replace(/^\D+/, ''));
 }
 
-/** A history has numbers, which a manifest with `"values": "string"` sends as text. */
+/** A history has numbers, which a manifest with `"values": "string"` sends as text. So may any node to its peers. */
 export function isSameValue(sent: Json, written: Json): boolean {
   return sent === written || (typeof written === 'number' && sent === String(written));
 }

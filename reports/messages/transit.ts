@@ -128,9 +128,11 @@ function valuesOf(transit: Transit, { key, isElement = false }: Omit<TracedValue
   return isInUrl ? valuesIn([query, isObject(body) ? body : {}], isElement) : valuesOfKey(content, search);
 }
 
-/** Whether the value is in a position that shows it to be the traced one. */
+/** Whether the value is in a position that shows it to be the traced one. Without a key, the text "1" may as well name a node. */
 export function carries(transit: Transit, subject: TracedValue): boolean {
-  return valuesOf(transit, subject).some((each) => isSameValue(each, subject.value));
+  const values = valuesOf(transit, subject);
+  if (subject.key === undefined) return values.includes(subject.value);
+  return values.some((each) => isSameValue(each, subject.value));
 }
 
 /** A cheap filter on raw lines for `isUndecoded`. */

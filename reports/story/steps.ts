@@ -146,12 +146,17 @@ function withOtherKeysCounted(steps: readonly TestStep[]): readonly TestStep[] {
   );
 }
 
-/** Folds equal updates that no read, wait or fault separates. */
+/** Folds equal updates that no read, wait or fault separates. Of different values, only additions may change their order. */
 function withEqualsFolded(steps: readonly TestStep[]): readonly TestStep[] {
   const isUpdate = (step: TestStep): boolean =>
     step.kind === 'operation' && !isRead(step.observation.operation);
   return seriesOf(steps, isUpdate).flatMap((series) => {
     if (series.length === 1) return series;
+    const invocations = (series as OperationStep[]).map(
+      (step) => step.observation.operation.operation.invocation,
+    );
+    const values = new Set(invocations.map(({ value }) => JSON.stringify(value)));
+    if (values.size > 1 && invocations.some(({ f }) => f !== 'add')) return series;
     const equal = groupedBy(
       series as OperationStep[],
       ({ observation: { node, value, operation }, ...rest }) =>

@@ -5,7 +5,8 @@ import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import { message } from '../../harness/contract/messages/index.ts';
 import type { InternalFailure } from '../../harness/contract/results.ts';
 import { decidingMessages } from '../../reports/messages/deciding.ts';
-import { findIn, type FindMessages } from '../../reports/messages/transit.ts';
+import { carries, findIn, transitsOf, type FindMessages } from '../../reports/messages/transit.ts';
+import { es } from '../../reports/story/es.ts';
 import { explain } from './explainDrawing.ts';
 
 /** `link` is like `n1 n2`. A message takes a millisecond. */
@@ -39,7 +40,7 @@ function quoted(
     operations: [],
     bands: [],
     results,
-    messages: Object.assign(find, { isComplete: () => true }),
+    messages: Object.assign(find, { isComplete: find.isComplete ?? (() => true) }),
   };
   return linesOf(decidingMessages(run, undefined, language)?.text);
 }
@@ -59,9 +60,12 @@ describe('the messages that decided a stall', () => {
     ]);
     assert.deepEqual(quoted({}, find), [
       '1.000 s  n1 → n3: Vote {"term":2}; reply: OK {"granted":false}',
-      '10.000 s  n4 → n1: Write; reply: OK {"error":"no leader"} (3 times until 30.000 s)',
+      '10.000 s  n4 → n1: Write; reply: OK {"error":"no leader"} (at least 3 times until 30.000 s)',
     ]);
-    assert.match(quoted({}, find, 'es')[1]!, /^10,000 s .*; respuesta: .* \(3 veces hasta los 30,000 s\)$/);
+    assert.match(
+      quoted({}, find, 'es')[1]!,
+      /^10,000 s .*; respuesta: .* \(al menos 3 veces hasta los 30,000 s\)$/,
+    );
   });
 
   it('say that a reply was lost, late or never sent', () => {
@@ -82,6 +86,29 @@ describe('the messages that decided a stall', () => {
     assert.doesNotMatch(lines.join(), /reply/);
   });
 
+  it('do not pair a reply whose request may be missing from the log', () => {
+    const [request, reply] = call('n1 n2', 2, 'Sync', 'b', 'to a') as [MessageRecord, MessageRecord];
+    const [, own] = call('n1 n2', 2.1, 'Sync', 'b', 'to b');
+    assert.doesNotMatch(quoted({}, findIn([request, reply, own!])).join(), /reply/);
+    assert.deepEqual(quoted({}, Object.assign(findIn([request, reply]), { isComplete: () => false })), [
+      '2.000 s  n1 → n2: Sync "b"',
+      '2.002 s  n2 → n1: OK "to a"',
+    ]);
+  });
+
+  it('do not call a reply lost that was held back', () => {
+    const [request, reply] = call('n1 n2', 1, 'Sync', [1], []) as [MessageRecord, MessageRecord];
+    const held = [request, { ...reply, fate: 'held' } as const];
+    assert.match(quoted({}, findIn(held))[0]!, /\(held back\)$/);
+    assert.match(quoted({}, findIn([...held, { ...reply, timeNs: 70e9 }]))[0]!, /\(arrived at 70\.000 s\)$/);
+  });
+
+  it('end with the last line of a burst that is too long for one search', () => {
+    const burst = Array.from({ length: 7000 }, (_, at) => sent('n1 n2', 1 + at / 1e4, { type: 'Ping', at }));
+    const find: FindMessages = (...query) => findIn(burst)(...query).slice(0, 6500);
+    assert.deepEqual(quoted({}, find), ['1.700 s  n1 → n2: Ping {"at":6999}']);
+  });
+
   it('are found in a long log by parsing only its end', () => {
     let parsed = 0;
     const find: FindMessages = (fromNs, toNs, isWanted) => {
@@ -100,7 +127,7 @@ describe('the messages that decided a stall', () => {
 
   it("cannot move a terminal's cursor, or fill its screen", () => {
     const [line] = quoted({}, findIn([sent('n1 n2', 1, { type: '\u001B[2J', body: '\u202E'.repeat(9000) })]));
-    assert.ok(!line!.includes('\u001B') && !line!.includes('\u202E') && line!.length < 1600, line);
+    assert.ok(!line!.includes('\u001B') && !line!.includes('\u202E') && line!.length < 300, line);
   });
 });
 
@@ -141,6 +168,11 @@ describe('the messages behind two replicas that differ', () => {
       );
     });
 
+  it('do not take a list of names for the elements of a set', () => {
+    const [transit] = transitsOf([sent('n1 n2', 1, { peers: ['1', '2'] })]);
+    assert.equal(carries(transit!, { value: 1, key: undefined, isElement: true }), false);
+  });
+
   it('keep the term and the value of a long body', () => {
     const entry = (key: string): Json => ({ id: 'a'.repeat(99), command: { key, value: 1 } });
     const messages = [sent('n1 n2', 2.1, { term: 2, entries: [entry('x'), entry('y')] })];
@@ -159,5 +191,7 @@ describe('the messages behind two replicas that differ', () => {
       const { messages } = explain(drawing, { ...scenario, error });
       assert.deepEqual(linesOf(messages?.text), [`n1 answered write 1 with "${error}"`]);
     }
+    const { messages } = explain(drawing, { ...scenario, error: 'unusable response: "ok"', language: es });
+    assert.doesNotMatch(messages!.text, /unusable/);
   });
 });

@@ -127,6 +127,12 @@ describe('the explanation of an unmet expectation', () => {
     );
   });
 
+  it('keeps the order of writes that repeat an earlier value', () => {
+    const drawing = 'p0@n1  |- x: write 1 -|  |- x: write 2 -|  |- x: write 1 -|  |- x: read -> 2 -|';
+    const { rows } = explain(drawing, { kind: 'not-repaired', proof: [3], config });
+    assert.match(rows[0]!.text, /write 1 at n1; write 2 at n1; write 1 at n1; read/);
+  });
+
   it('lists the updates and the wait during an earlier fault', () => {
     const drawing = `p0@n1  |- y: write 1 -|  |- y: write 2 -|${' '.repeat(60)}|- x: read -> null -|`;
     const { rows } = explain(drawing, {

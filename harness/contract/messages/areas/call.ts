@@ -11,6 +11,10 @@ export const callMessages = {
     en: ({ content }) => `${content} (did not arrive)`,
     es: ({ content }) => `${content} (no llegó)`,
   }),
+  'call.held': entry<Texts<'content'>>({
+    en: ({ content }) => `${content} (held back)`,
+    es: ({ content }) => `${content} (retenido)`,
+  }),
   'call.late': entry<Texts<'content' | 'seconds'>>({
     en: ({ content, seconds }) => `${content} (arrived at ${seconds} s)`,
     es: ({ content, seconds }) => `${content} (llegó a los ${seconds} s)`,
@@ -24,7 +28,7 @@ export const callMessages = {
     es: () => '; sin respuesta en un segundo',
   }),
   'call.repeated': entry<Texts<'count' | 'seconds'>>({
-    en: ({ count, seconds }) => ` (${count} times until ${seconds} s)`,
-    es: ({ count, seconds }) => ` (${count} veces hasta los ${seconds} s)`,
+    en: ({ count, seconds }) => ` (at least ${count} times until ${seconds} s)`,
+    es: ({ count, seconds }) => ` (al menos ${count} veces hasta los ${seconds} s)`,
   }),
 };
