@@ -47,8 +47,8 @@ export async function realRun(
   try {
     const limit = timeLimitSeconds === undefined ? [] : ['--time-limit', String(timeLimitSeconds)];
     const mainSeconds = timeLimitSeconds ?? runDefaults.timeLimitSeconds;
-    // Without a limit, a held fault may prolong the run.
-    const endingSeconds = timeLimitSeconds === undefined ? 180 : 60;
+    // Without a limit, a held fault may prolong the run. A reference model that stalls takes another 20 s.
+    const endingSeconds = timeLimitSeconds === undefined ? 200 : 80;
     const all = [...args, ...limit, '--out', out, '--json'];
     const { code, stdout, stderr, seconds } = await npmRun(
       'jepsen',
