@@ -137,9 +137,11 @@ function behindViolation(violation: Violation, run: FailedRun, find: FindMessage
     partsOf(call).some((each) => each.to === reader && isAboutKey(each)),
   );
   const hasArrived = carriers[0]?.some((call) => readers.some((node) => reaches(call, node))) === true;
-  // A total that equals an amount need not come from that addition.
-  const isTraced = witness.kind !== 'sum' && carriers.some((each) => each.length > 0);
+  const isTraced = carriers.some((each) => each.length > 0);
+  // Nodes send totals, in which an addition cannot be traced. Two that overwrite each other differ only in their numbers.
+  const whileAdding = witness.kind === 'sum' ? writes.flatMap((write) => callsDuring(write, find)) : [];
   return [
+    distinct(whileAdding).toReversed().slice(0, 3),
     ...carriers.map((each, at) => each.slice(0, at === 0 ? 4 : readers.length - 1)),
     asked.slice(0, 2),
     latest(electionCalls(sinceElected, find).filter(({ sent }) => !isLost(sent))).slice(0, 3),

@@ -146,6 +146,24 @@ describe('the messages that broke an invariant', () => {
   });
 });
 
+describe('the messages behind a total that is too low', () => {
+  it('include both writes of two additions that overlap', () => {
+    const drawing = `
+      p0@n1  |- x: add 5 ------|
+      p1@n1  |- x: add 3 --------|  |- x: read -> 3 -|
+    `;
+    const messages = [5, 3].map((sum, at) => sent('n1 n2', 1.5 + at / 10, { sum }));
+    const scenario = {
+      model: 'crdt',
+      data: 'counter',
+      kind: 'counter-too-low',
+      proof: [2],
+      messages,
+    } as const;
+    assert.match(explain(drawing, scenario).messages!.text, /"sum":5.*\n.*"sum":3/);
+  });
+});
+
 describe('the messages behind two replicas that differ', () => {
   const tie = `
     p0@n1  |- x: write 1 -|                                           |- x: read -> 1 -|

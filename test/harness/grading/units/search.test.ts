@@ -43,8 +43,9 @@ describe('the search of a counter that shares nothing', () => {
     const spanish = /devolvió\s+0,\s+aunque/;
     assert.match(textIn(why, 'en'), english);
     assert.match(textIn(why, 'es'), spanish);
-    assert.match(advice!['en']!.map(({ text }) => text).join('\n'), /^.*increment by.*\n.*read of.*$/);
-    assert.match(advice!['es']!.at(-1)!.label, /^\d+,\d{3} s ✗$/);
+    const steps = advice!['en']!.filter(({ label }) => /^[\d…]/.test(label));
+    assert.match(steps.map(({ text }) => text).join('\n'), /^.*increment by.*\n.*read of.*$/);
+    assert.match(advice!['es']![steps.length - 1]!.label, /^\d+,\d{3} s ✗$/);
 
     const run = join(folder(), 'grades', evidence);
     assert.match(readFileSync(join(run, 'report.html'), 'utf8'), /broke a promise/);
