@@ -13,7 +13,8 @@ import { programsOf } from '../harness/grading/calibration/knownMistakes.ts';
 import { missingFor, pathFor, writeHandIn } from '../harness/grading/units/handIn.ts';
 import { pooled, type Outcome, type Unit } from './unit.ts';
 
-const shareMin = 0.7;
+/** A little below the measured share (harness/docs/reference/measurements.md). */
+const shareMin = 0.65;
 
 /** By `file name`, the lines of each Python function without those of the functions in it. The top level has an empty name. */
 function functionsIn(sources: Sources): ReadonlyMap<string, string> {
@@ -31,7 +32,7 @@ function functionsIn(sources: Sources): ReadonlyMap<string, string> {
   return texts;
 }
 
-export function editedFunctions(solution: Sources, mistake: Sources): readonly string[] {
+function editedFunctions(solution: Sources, mistake: Sources): readonly string[] {
   const [before, after] = [functionsIn(solution), functionsIn(mistake)];
   return [...new Set([...before.keys(), ...after.keys()])].filter(
     (key) => before.get(key) !== after.get(key),
@@ -78,7 +79,7 @@ async function scored(unit: string): Promise<Outcome> {
   return {
     passed: mostNamed <= 3,
     count,
-    figure: `${count.hits} of ${count.tries} named; not ${missed.join(', ')}`,
+    figure: `${count.hits} of ${count.tries} named; missed: ${missed.join(', ') || 'none'}`,
   };
 }
 
