@@ -25,13 +25,15 @@ export interface Evidence {
 export interface Proof {
   readonly view: ReportView;
   readonly found: FoundAnomaly;
+  /** The error that the program printed. The gradebooks of earlier releases have it nowhere else. */
+  readonly printed: string | undefined;
 }
 
 /** `number` keeps element ids unique among a page's diagrams. Returns undefined if there is no violation. */
 export function proofIn(evidence: Evidence, number: number, language: Language): Proof | undefined {
   const view = viewOf({ ...evidence, environment: {}, language });
   const [found] = anomaliesOf(view);
-  return found && { view, found: { ...found, number } };
+  return found && { view, found: { ...found, number }, printed: printedError(evidence.results) };
 }
 
 export function Picture({
@@ -81,4 +83,9 @@ export function expectedValue(witness: Witness): string | undefined {
     default:
       return undefined;
   }
+}
+
+/** Reads the stored English, since the results of earlier releases have no codes. */
+function printedError(results: Results): string | undefined {
+  return results.warnings.flatMap((warning) => /^\S+ printed: (.*)$/s.exec(warning)?.slice(1) ?? [])[0];
 }

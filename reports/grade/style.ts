@@ -40,7 +40,7 @@ figure{margin:.8rem 0}
 .mistakes p{margin:2px 0}
 .titles{margin:10px 0;columns:24rem;font-size:.85rem;color:var(--muted)}
 .titles div{break-inside:avoid;padding:1px 0}
-.titles dt,.columns dd{display:inline;margin:0}
+.titles dt,.titles dd{display:inline;margin:0}
 .titles dt{color:var(--ink);font-weight:600}
 .matrix th,.matrix td{padding:5px 12px 5px 0}
 .matrix th{white-space:normal}

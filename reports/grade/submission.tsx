@@ -337,9 +337,11 @@ function Deduction({
   const observed = item.status === 'withheld' ? failureIn(trial, proof, language) : undefined;
   const parts = rowsFor(item, language);
   const ofKind = (wanted: string): typeof parts => parts.filter(({ kind }) => kind === wanted);
+  const printed = ofKind('errors').length === 0 ? proof?.printed : undefined;
   const rows = [
     ...(observed === undefined ? [] : [{ label: words.observed, text: observed }]),
     ...(expected === undefined ? [] : [{ label: words.correct, text: expected }]),
+    ...(printed === undefined ? [] : [{ label: words.printed, text: printed }]),
     ...parts.filter(({ kind }) => kind !== 'errors' && kind !== 'what'),
     ...hints.map((hint) => ({ label: words.hints, text: textIn(hint, language) })),
   ];

@@ -18,6 +18,7 @@ export interface GradeWords {
   readonly repeat: string;
   readonly noSubmission: string;
   readonly correct: string;
+  readonly printed: string;
   /** Labels the failure of a withheld item. */
   readonly observed: string;
   readonly hints: string;
@@ -105,6 +106,7 @@ const english: GradeWords = {
   repeat: 'Reproduce',
   noSubmission: 'no submission',
   correct: 'Expected',
+  printed: 'Program output',
   observed: 'Observed',
   hints: 'Hint',
   client: 'client',
@@ -195,6 +197,7 @@ const spanish: GradeWords = {
   repeat: 'Para reproducirlo',
   noSubmission: 'sin entrega',
   correct: 'Valor esperado',
+  printed: 'Salida del programa',
   observed: 'Se observó',
   hints: 'Pista',
   client: 'cliente',

@@ -46,13 +46,11 @@ export function Description({
   return (
     <>
       <p class={name}>{visible(first, lineLengthMax)}</p>
-      {details.length > 0 && <Listing lines={details} />}
+      {details.length > 0 && (
+        <pre class="listing">{details.map((line) => visible(line, lineLengthMax)).join('\n')}</pre>
+      )}
     </>
   );
-}
-
-function Listing({ lines }: { readonly lines: readonly string[] }): JSX.Element {
-  return <pre class="listing">{lines.map((line) => visible(line, lineLengthMax)).join('\n')}</pre>;
 }
 
 /** The parts that follow the description, and then what the guarantee requires. */
@@ -84,18 +82,14 @@ function RowText(row: Shown): JSX.Element {
   if (test !== undefined && (test.steps.length > inlineStepsMax || text.includes('\n')))
     return <TestSteps {...test} />;
   const [first = '', ...items] = text.split('\n');
-  const heading = visible(first, rowLengthMax);
-  if (items.length === 0)
-    return <>{kind === 'source' ? <code>{heading}</code> : withBodiesAsCode(heading)}</>;
+  const marked = kind === 'source' ? withPlaceAsCode : withBodiesAsCode;
   return (
     <>
-      {heading}
-      {kind === 'source' ? (
-        <Listing lines={items} />
-      ) : (
+      {marked(visible(first, rowLengthMax))}
+      {items.length > 0 && (
         <ul>
           {items.map((item, at) => (
-            <li key={at}>{withBodiesAsCode(visible(item, lineLengthMax))}</li>
+            <li key={at}>{marked(visible(item, lineLengthMax))}</li>
           ))}
         </ul>
       )}
@@ -108,7 +102,7 @@ function TestSteps({ test, heading, steps }: TestRow): JSX.Element {
     <>
       {`${visible(test, rowLengthMax)}.`}
       <details open={steps.length <= openStepsMax}>
-        <summary>{`${heading} ${steps.length}`}</summary>
+        <summary>{heading}</summary>
         <ol class={steps.some((step) => bodyPattern.test(step)) ? 'with-bodies' : undefined}>
           {steps.map((step, at) => (
             <li key={at}>{withBodiesAsCode(visible(step, rowLengthMax))}</li>
@@ -121,4 +115,10 @@ function TestSteps({ test, heading, steps }: TestRow): JSX.Element {
 
 function withBodiesAsCode(step: string): readonly (string | JSX.Element)[] {
   return step.split(bodyPattern).map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>));
+}
+
+/** The function and its lines come before the first colon and space. */
+function withPlaceAsCode(line: string): readonly (string | JSX.Element)[] {
+  const end = line.indexOf(': ');
+  return end === -1 ? [line] : [<code key="place">{line.slice(0, end)}</code>, line.slice(end)];
 }

@@ -45,7 +45,8 @@ export function programErrors(run: FailedRun, violation?: Violation): readonly P
     .map((one): ProgramError => ({ ...one, ended: 'callback' }));
   // The description of a crash quotes its error already.
   const isCrash = violation === undefined && internalFailure?.kind === 'crash';
-  const exits = isCrash ? [] : exitsIn(run, untilNs + exitLagNs, printed);
+  const hasFailedRequest = request !== undefined || violation?.diagnosis.witness.kind === 'outcome';
+  const exits = isCrash ? [] : exitsIn(run, untilNs + (hasFailedRequest ? exitLagNs : 0), printed);
   const reported = [...exits, ...printed.filter(({ ended }) => ended !== 'nothing')];
   const uncaught = [...reported, ...notIn(reported, noted)];
   // A database logs many exceptions that it has handled.

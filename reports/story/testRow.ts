@@ -5,21 +5,24 @@ import { languages } from './languages.ts';
 export interface TestRow {
   /** The sentence about the test, without its full stop. */
   readonly test: string;
-  /** With its colon. */
   readonly heading: string;
   readonly steps: readonly string[];
 }
 
+/** Such as `, sent `. A step with a body has a line to itself. */
+const bodyStart = /, \p{L}+ /u;
+
 /** Undefined for any other row, and for one without steps. The inverse of stepList.ts. */
 export function testRowOf({ label, text }: Row): TestRow | undefined {
   const sentences = Object.values(languages).find(({ labels }) => labels.test === label);
-  const heading = `${sentences?.labels.steps}:`;
-  const at = sentences === undefined ? -1 : text.indexOf(`. ${heading}`);
+  if (sentences === undefined) return undefined;
+  const heading = sentences.labels.steps;
+  const at = text.indexOf(`. ${heading}:`);
   if (at === -1) return undefined;
-  const list = text.slice(at + `. ${heading}`.length);
+  const lines = text.slice(at + `. ${heading}: `.length).split('\n');
   return {
     test: text.slice(0, at),
     heading,
-    steps: list.slice(1).split(list.startsWith('\n') ? '\n' : '; '),
+    steps: lines.flatMap((line) => (text.includes('\n') && bodyStart.test(line) ? [line] : line.split('; '))),
   };
 }

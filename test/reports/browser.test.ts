@@ -48,7 +48,7 @@ describe('a page in a browser', () => {
       assert.equal(await drawnIn(page), 2_500);
       const mark = await page.evaluate<[number, number]>(hoverOverMark);
       const tip = (await page.textContent('.tip')) ?? '';
-      const [, op] = /^k\d (?:read|write|cas).*: (?:ok|fail|info|open)op (\d+) · n\d/.exec(tip) ?? [];
+      const [, op] = /^k\d (?:read|write|cas).*: (?:ok|refused|failed|unknown)op (\d+) · n\d/.exec(tip) ?? [];
       await page.mouse.click(...mark);
       assert.equal(await page.evaluate('location.hash'), `#op=${op}`, tip);
       assert.deepEqual(consoleMessages, []);

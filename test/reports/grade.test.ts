@@ -57,6 +57,21 @@ describe('the page of a submission', () => {
       assert(es.includes(text), text);
   });
 
+  it('shows what the program printed, if an earlier release stored no error of it', () => {
+    const results = { ...run.results, warnings: ['n1 printed: KeyError: 7'] };
+    const evidence = new Map([['run-1', { ...run, results }]]);
+    assert.match(renderSubmission({ grade, book, language: 'en', evidence }), /Program output.*KeyError: 7/);
+  });
+
+  it('lists the functions behind a failure', () => {
+    const part = {
+      kind: 'source',
+      label: 'In the program',
+      text: '\nf (a.py:1): ran\ng (a.py:2): ran',
+    } as const;
+    assert.match(renderToString(h(Advice, { parts: [part] })), /<li><code>g \(a.py:2\)<\/code>: ran<\/li>/);
+  });
+
   it('shows what failed in a withheld item', () => {
     const anomalies = [{ kind: 'assertion', ops: [0], explanation: 'the lock has two owners' }];
     const checkers = { test: { valid: false, anomalies, stats: {} } };
@@ -120,10 +135,10 @@ describe('the page of a submission', () => {
       const trials = items[0]!.trials.map((trial) => ({ ...trial, advice }));
       assert.match(itemFeedback({ ...items[0]!, trials }, 'en'), /Test: t looks for a program that errs$/);
     }
-    const text = 't. Its steps:\ncut off n1\nwrite 1 at n2, sent {"a":"<"}, got {"b":[1,…';
+    const text = 't. Its steps:\nkill n3; cut off n1\nwrite 1 at n2, sent {"a":"<; "}, got {"b":[1,…';
     assert.match(
       renderToString(h(Advice, { parts: [{ label: 'Test', text }] })).replaceAll('&quot;', '"'),
-      /"with-bodies"><li>cut off n1<\/li><li>write 1 at n2, sent <code>{"a":"&lt;"}<\/code>, got <code>{"b":\[1,…<\/code>/,
+      /"with-bodies"><li>kill n3<\/li><li>cut off n1<\/li><li>write 1 at n2, sent <code>{"a":"&lt;; "}<\/code>, got <code>{"b":\[1,…<\/code>/,
     );
     const lost = submissionGrade('eva', items);
     assert.match(renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() }), /k1 was lost/);

@@ -5,6 +5,7 @@ import type { SimTrace } from '../../harness/contract/trace.ts';
 import { errorsOfRun, explainFirst } from '../../reports/story/explanation.ts';
 import type { FailedRun } from '../../reports/story/failedRun.ts';
 import { languages } from '../../reports/story/languages.ts';
+import { programErrors } from '../../reports/story/programErrors.ts';
 import { band, explain, type Scenario } from './explainDrawing.ts';
 
 const traceback = (error: string): string =>
@@ -71,6 +72,17 @@ describe("a program's own errors", () => {
     assert.equal(after(why, 'en'), 'n1 exited at node.py:7: TypeError: no reply');
     assert.equal(after(why, 'es'), 'n1 terminó en node.py:7: TypeError: no reply');
     assert.match(after('exited with code 3', 'en')!, /^\nn1 exited with code 3\nn1 printed an exception at/);
+  });
+
+  it('include an exit just after a failed request, but not one after a wrong read', () => {
+    const value = { node: 'n1', why: 'exited with code 3' };
+    const errorsAfter = ({ found }: ReturnType<typeof explain>): number => {
+      const timeNs = found.timeNs + 1e6;
+      const exit: Op = { index: 9, timeNs, process: 'nemesis', type: 'info', f: 'node-exited', value };
+      return programErrors({ ...bare, history: [exit] }, found).length;
+    };
+    assert.equal(errorsAfter(explainFailed({})), 1);
+    assert.equal(errorsAfter(explain('p0@n1  |- x: write 1 -|  |- x: read -> null -|')), 0);
   });
 
   it('include what a simulated node never printed, up to the failure', () => {
