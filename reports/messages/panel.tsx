@@ -134,7 +134,7 @@ function Stepped({
   const states = [...new Map(all.map((one) => [`${one.step} ${one.recorded.node}`, one])).values()];
   const notes = notesOf(states, isShortRun(view));
   const source = view.trace?.source;
-  const lines = source ? linesOfSteps(source, steps, language) : [];
+  const lines = source ? linesOfSteps(source, steps, language, bands) : [];
   const subject = trace?.subject;
   const firstNs = steps.find(({ arrow }) => arrow !== undefined)?.timeNs ?? endNs;
   const hasGaps = view.messages?.isComplete?.(firstNs, endNs) === false;

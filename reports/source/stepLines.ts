@@ -8,6 +8,7 @@ import type {
   SourcedMessage,
   SourceTrace,
 } from '../../harness/contract/source.ts';
+import type { Band } from '../data/bands.ts';
 import { atSteps, type Step } from '../messages/story.ts';
 import { sourceWords, type SourceWords } from './words.ts';
 
@@ -24,9 +25,16 @@ export function linesOfSteps(
   source: SourceTrace,
   steps: readonly Step[],
   language: Language = 'en',
+  faults: readonly Pick<Band, 'fromNs'>[] = [],
 ): readonly (readonly StepLine[])[] {
   const words = sourceWords[language];
-  const errors = atSteps(source.errors, steps);
+  // Only failed calls are recorded as caught, and a fault is expected to make calls fail.
+  const isRoutine = ({ kind, timeNs }: SourcedError): boolean =>
+    kind === 'caught' && faults.some(({ fromNs }) => fromNs <= timeNs);
+  const errors = atSteps(
+    source.errors.filter((one) => !isRoutine(one)),
+    steps,
+  );
   const interruptions = interruptionLines(source, steps, words);
   return steps.map((step, at) => {
     const own = errors.filter((one) => one.step === at).map(({ recorded }) => errorLine(recorded, words));

@@ -42,6 +42,16 @@ describe('the lines of a request between nodes', () => {
     ]);
   });
 
+  it('leave out a caught connection error once a fault has begun', () => {
+    const places = [{ file: 'node.py', line: 1, name: 'call' }];
+    const errors = [{ kind: 'caught', node: 'n2', timeNs: 5, error: 'OSError', places } as const];
+    const source = { sites: [], messages: [], responses: [], errors, excerpts: [] };
+    const shownIfCutAt = (fromNs: number): readonly string[] =>
+      linesOfSteps(source, [request], 'en', [{ fromNs }])[0]!.map(({ what }) => what);
+    assert.deepEqual(shownIfCutAt(0), []);
+    assert.deepEqual(shownIfCutAt(9), ['n2 caught OSError']);
+  });
+
   it('leave out a later reply, which may be that of another request', () => {
     assert.deepEqual(linesOf(6, [request]), [[]]);
   });

@@ -90,8 +90,10 @@ describe('the lines of a program', function () {
         assertValidJson(result);
 
         const report = readFileSync(join(stored, 'report.html'), 'utf8');
-        for (const comment of ['sends', 'calls', 'catches', 'produces', 'responds'])
+        for (const comment of ['sends', 'calls', 'produces', 'responds'])
           assert.ok(report.includes(` ${comment} <i>step`), comment);
+        // The fault explains the failed call.
+        assert.ok(!report.includes(' catches <i>step'));
         assert.ok(!report.includes('</pre><script>'));
         restoreTimingOfSeed(stored);
         assert.equal((await simulate({ replay: stored, out: join(folder(), 'again') })).hash, result.hash);
