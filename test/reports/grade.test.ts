@@ -299,7 +299,7 @@ describe('the page of a submission', () => {
     ]);
     assert.match(
       renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() }),
-      /a\.py:4: <code>TypeError: &lt;b><\/code>.*a lot.*<pre class="listing">a\.py:4 merge\(x\)<.*a little/s,
+      /a\.py:4: <code>TypeError: &lt;b><\/code>.*a lot.*<li>a\.py:4 merge\(x\)<.*a little/s,
     );
     assert.match(
       feedbackOf(lost, 'en'),
