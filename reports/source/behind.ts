@@ -63,7 +63,7 @@ export function functionsBehind(
 /** The line of a crash, or else one that two threads ran at once. */
 function certainLines(
   { results: { internalFailure } }: FailedRun,
-  { errors, interruptions = [] }: SourceTrace,
+  { errors, interruptions = [], turns }: SourceTrace,
   violation: Violation | undefined,
   language: Language,
 ): readonly KeyLine[] {
@@ -75,7 +75,11 @@ function certainLines(
       : undefined;
   const race = interruptions.findLast((one) => one.meanwhile === 'same-assignment' && one.timeNs <= untilNs);
   const line = crash ? errorLine(crash, words) : race && interruptionLine(race, words);
-  return line === undefined ? [] : [{ what: line.what, calls: line.calls.slice(0, 1), before: [] }];
+  const place = line?.calls[0];
+  if (line === undefined || place === undefined) return [];
+  // The stack of a JavaScript exception is recorded without the names of its functions.
+  const ran = turns?.statements.find((one) => one.file === place.file && one.line === place.line);
+  return [{ what: line.what, calls: [place.name === '' ? (ran ?? place) : place], before: [] }];
 }
 
 /** The account has these errors in full, with their lines, so their functions count among the three. */

@@ -86,6 +86,16 @@ describe('the functions behind two leaders', () => {
     assert.deepEqual(textOf({ uncaught })?.match(/^\w+/gm), ['tick', 'count', 'on_vote']);
   });
 
+  it('name the function of a line whose stack has no names', () => {
+    const interruption = {
+      node: 'n2',
+      timeNs: ms,
+      places: [at('', 40)],
+      meanwhile: 'same-assignment',
+    } as const;
+    assert.match(textOf({ interruptions: [interruption] })!, /^\ntick \(node\.py:40\)/);
+  });
+
   it('are unknown if no turn was recorded', () => {
     assert.equal(textOf({ turns: { statements, paths, all: [] } }), undefined);
   });
