@@ -5,13 +5,11 @@ import { asSentence } from '../data/format.ts';
 import { rowLengthMax, visible } from '../data/text.ts';
 import { testRowOf, type TestRow } from '../story/testRow.ts';
 
-/** More steps than this are hard to follow in a sentence. */
-const inlineStepsMax = 8;
-/** A longer list would push the cause and the fix off the screen, so it is folded. */
-const openStepsMax = 24;
+/** More steps would push the rest of the account off the screen, so they become a folded list. */
+const openStepsMax = 8;
 const lineLengthMax = 1000;
-/** The JSON in a step, which may be cut short. It ends with the step, or before the response, as in `, got {`. */
-const bodyPattern = /(\{.*?)(?=, \p{L}+ \{|$)/u;
+/** The JSON in a step, which may be cut short. It ends with the step, or before the response, as in `, got {` or `; reply: `. */
+const bodyPattern = /(\{.*?)(?=, \p{L}+ \{|; \p{L}+: |$)/u;
 
 /** The gradebooks of earlier releases have no kinds. */
 type Shown = Row & Partial<Pick<Part, 'kind'>>;
@@ -79,7 +77,7 @@ export function Advice({ parts }: { readonly parts: readonly Shown[] }): JSX.Ele
 function RowText(row: Shown): JSX.Element {
   const { kind, text } = row;
   const test = testRowOf(row);
-  if (test !== undefined && (test.steps.length > inlineStepsMax || text.includes('\n')))
+  if (test !== undefined && (test.steps.length > openStepsMax || text.includes('\n')))
     return <TestSteps {...test} />;
   const [first = '', ...items] = text.split('\n');
   const marked = kind === 'source' ? withPlaceAsCode : withBodiesAsCode;
