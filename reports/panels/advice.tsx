@@ -80,7 +80,10 @@ function RowText(row: Shown): JSX.Element {
   if (test !== undefined && (test.steps.length > openStepsMax || text.includes('\n')))
     return <TestSteps {...test} />;
   const [first = '', ...items] = text.split('\n');
-  const marked = kind === 'source' ? withPlaceAsCode : withBodiesAsCode;
+  const marked = (line: string): readonly (string | JSX.Element)[] => {
+    if (kind === 'source') return withPlaceAsCode(line);
+    return kind === 'messages' ? withBodiesAsCode(line) : [line];
+  };
   return (
     <>
       {marked(visible(first, rowLengthMax))}
