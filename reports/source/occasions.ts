@@ -1,4 +1,5 @@
 /** Chooses the turns of a program that bear on a failure. Only times, messages and states decide, never names in the program. */
+import { groupedBy } from '../../harness/base/groups.ts';
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { stallKind, type InternalFailure } from '../../harness/contract/results.ts';
 import type { Turn } from '../../harness/contract/source.ts';
@@ -8,7 +9,7 @@ import { mentions, type Transit } from '../messages/transit.ts';
 import type { Violation } from '../story/failedRun.ts';
 import { isRead, observationOf, readNames } from '../story/observations.ts';
 import { observationsOf } from '../story/witness.ts';
-import type { Timeline } from './timeline.ts';
+import { routeOf, type Timeline } from './timeline.ts';
 
 /** Some turns, and why they are of interest. */
 export type Occasion = { readonly turns: readonly Turn[] } & (
@@ -177,16 +178,12 @@ function changedFields(before: NodeState, after: NodeState): readonly (readonly 
 
 /** A request that nodes seldom send, and not on a client's behalf, tends to change how they go on. */
 function rareExchanges(timeline: Timeline, toNs: number): readonly Occasion[] {
-  const replies = timeline.transits.filter((one) => one.sentNs <= toNs && routeOf(one) !== undefined);
-  const byRoute = new Map<string | undefined, Transit[]>();
-  for (const reply of replies) {
-    if (!byRoute.has(routeOf(reply))) byRoute.set(routeOf(reply), []);
-    byRoute.get(routeOf(reply))!.push(reply);
-  }
+  const routeFor = ({ message }: Transit): string | undefined => routeOf(fieldsOf(message)['request']);
+  const replies = timeline.transits.filter((one) => one.sentNs <= toNs && routeFor(one) !== undefined);
   const { operations } = timeline.run;
   const isForClient = ({ sentNs }: Transit): boolean =>
     operations.some(({ startNs }) => startNs <= sentNs && sentNs <= startNs + promptNs);
-  const rare = [...byRoute.values()]
+  const rare = groupedBy(replies, (one) => routeFor(one)!)
     .filter((all) => all.length < replies.length * rareShare)
     .map((all) => all.filter(({ sentNs }) => sentNs > 0).slice(-exchangesMax))
     .filter((latest) => latest.filter(isForClient).length < latest.length / 2)
@@ -195,10 +192,4 @@ function rareExchanges(timeline: Timeline, toNs: number): readonly Occasion[] {
     { kind: 'rareRequest', turns: rare.flatMap(({ from, sentNs }) => timeline.at(from, sentNs).slice(0, 1)) },
     { kind: 'rareReply', turns: rare.flatMap((one) => timeline.receiving(one, toNs)) },
   ];
-}
-
-/** Of the request that a message replies to, without a key in its path. */
-function routeOf({ message }: Transit): string | undefined {
-  const { request } = fieldsOf(message);
-  return typeof request === 'string' ? request.replace(/^([^/]*\/[^/?]*).*/s, '$1') : undefined;
 }

@@ -5,7 +5,7 @@
  */
 import type { Place, Turn } from '../../harness/contract/source.ts';
 import type { Occasion } from './occasions.ts';
-import { functionOf, plumbingIn } from './plumbing.ts';
+import { functionOf, plumbingOf } from './plumbing.ts';
 import type { Timeline } from './timeline.ts';
 
 export interface RankedFunction {
@@ -124,7 +124,7 @@ export function rankFunctions(
       occasions,
       countMax,
     );
-  const own = rank(plumbingIn(timeline.source.sites));
+  const own = rank(plumbingOf(timeline));
   return own.length + named.size > 0 ? own : rank(() => false);
 }
 

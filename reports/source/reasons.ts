@@ -14,29 +14,37 @@ import { sourceWords } from './words.ts';
 
 const labelLengthMax = 60;
 
-export function reasonOf(ranked: RankedFunction, timeline: Timeline, language: Language): string {
+/** For functions that have the same `eventOf`. */
+export function reasonOf(group: readonly RankedFunction[], timeline: Timeline, language: Language): string {
+  const event = eventOf(group[0]!, timeline, language, group.length);
+  const context = group.map(({ occasion }) => contextOf(occasion, language)).find(Boolean);
+  return context === undefined ? event : `${event}, ${context}`;
+}
+
+/** The node, the moment and the message. */
+export function eventOf(ranked: RankedFunction, timeline: Timeline, language: Language, count = 1): string {
   const words = sourceWords[language].reasons;
   const { occasion, turn } = ranked;
   const [node, timeNs] = turn;
-  if (occasion.kind === 'silence') return words.silence(node, duration(quietNs, language));
-  if (timeNs === 0) return words.started(node);
+  const ran = words.ran(node, count);
+  if (occasion.kind === 'silence') return `${ran} ${words.silence(duration(quietNs, language))}`;
+  if (timeNs === 0) return `${ran} ${words.started}`;
   const time = atSeconds(timeNs, language);
-  if (occasion.kind === 'restart') return words.restarted(node, time);
-  const parts = [words.ran(node, time), messageOf(ranked, timeline, language), contextOf(occasion, language)];
-  return parts.filter((part) => part !== undefined).join(', ');
+  if (occasion.kind === 'restart') return `${ran} ${words.restarted(time)}`;
+  return [`${ran} ${words.at(time)}`, messageOf(ranked, timeline, language)].filter(Boolean).join(', ');
 }
 
 /** The reply that the function made in its turn, or else the only message that arrived then, or else one that it sent. */
 function messageOf(
   { turn: [node, timeNs], places }: RankedFunction,
-  { source, transits }: Timeline,
+  { source, sites, transits }: Timeline,
   language: Language,
 ): string | undefined {
   const words = sourceWords[language].reasons;
   const own = source.messages.filter(({ from, sentNs, site, message }) => {
     const { body, request } = fieldsOf(message);
     if (from !== node || sentNs !== timeNs || (body ?? request) === undefined) return false;
-    const { calls, before } = source.sites[site]!;
+    const { calls, before } = sites[site]!;
     return [...calls, ...before.slice(0, 1)].some((place) => functionOf(place) === functionOf(places[0]!));
   });
   const reply = own.find(({ message }) => fieldsOf(message)['request'] !== undefined);

@@ -1,5 +1,6 @@
 /** Looks up the turns of a program's threads by time, message and operation. */
-import type { SourceTrace, Turn, Turns } from '../../harness/contract/source.ts';
+import type { Json } from '../../harness/base/json.ts';
+import type { Place, SendSite, SourceTrace, Turn, Turns } from '../../harness/contract/source.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { transitsOf, type Transit } from '../messages/transit.ts';
 import type { FailedRun } from '../story/failedRun.ts';
@@ -8,11 +9,19 @@ import { observationOf } from '../story/observations.ts';
 /** What a request sets off may go on for a moment after its response. */
 const aftermathNs = 20e6;
 
+/** `GET /read` of `GET /read/x`, since the rest may be a key. */
+export function routeOf(request: Json | undefined): string | undefined {
+  return typeof request === 'string' ? request.replace(/^([^/]*\/[^/?]*).*/s, '$1') : undefined;
+}
+
 export class Timeline {
   readonly run: FailedRun;
   readonly source: SourceTrace;
   readonly turns: Turns;
   readonly transits: readonly Transit[];
+  /** Those of `source`, with the names that the turns have for their functions. */
+  readonly sites: readonly SendSite[];
+  private readonly byLine: ReadonlyMap<string, Place>;
   /** By node and time. */
   private readonly byInstant = new Map<string, Turn[]>();
 
@@ -21,11 +30,22 @@ export class Timeline {
     this.source = source;
     this.turns = turns;
     this.transits = transitsOf(run.trace?.messages ?? []);
+    this.byLine = new Map(turns.statements.map((place) => [`${place.file}:${place.line}`, place]));
+    this.sites = source.sites.map(({ calls, before }) => ({
+      calls: calls.map((place) => this.named(place)),
+      before: before.map((place) => this.named(place)),
+    }));
     for (const turn of turns.all) {
       const key = `${turn[0]} ${turn[1]}`;
       if (!this.byInstant.has(key)) this.byInstant.set(key, []);
       this.byInstant.get(key)!.push(turn);
     }
+  }
+
+  /** In a stack, a frame without a name need not be at the top level. */
+  named(place: Place): Place {
+    if (place.name !== '') return place;
+    return this.byLine.get(`${place.file}:${place.line}`) ?? { ...place, name: `<${place.line}>` };
   }
 
   /** The whole start-up has the time 0, which therefore singles out nothing. */

@@ -15,14 +15,15 @@ const english = {
   label: 'In the program',
   topLevel: 'top level',
   reasons: {
-    ran: (node: string, time: string) => `${node} ran it at ${time}`,
+    ran: (node: string, count: number) => `${node} ran ${count === 1 ? 'it' : 'them'}`,
+    at: (time: string) => `at ${time}`,
     threw: (node: string) => `${node} had an exception here`,
-    started: (node: string) => `${node} ran it while the cluster started`,
-    restarted: (node: string, time: string) => `${node} ran it when it started again, at ${time}`,
-    silence: (node: string, time: string) =>
-      `${node} ran it when it started, and for ${time} before the read no node sent anything while clients were idle`,
+    started: 'while the cluster started',
+    restarted: (time: string) => `when it started again, at ${time}`,
+    silence: (time: string) =>
+      `when it started, and for ${time} before the offending operation no node sent anything while clients were idle`,
     sent: (to: string, label: string) => `and sent ${to} “${label}”`,
-    received: (from: string, label: string) => `on “${label}” from ${from}`,
+    received: (from: string, label: string) => `on receiving “${label}” from ${from}`,
     during: (request: string) => `during “${request}”`,
     beforeState: (node: string, state: string) => `before the state of ${node} showed ${state}`,
     unasked: 'while clients were idle',
@@ -52,12 +53,13 @@ export const sourceWords: ByLanguage<SourceWords> = {
     label: 'En el programa',
     topLevel: 'nivel superior',
     reasons: {
-      ran: (node, time) => `${node} lo ejecutó a los ${time}`,
+      ran: (node, count) => `${node} ${count === 1 ? 'lo' : 'los'} ejecutó`,
+      at: (time) => `a los ${time}`,
       threw: (node) => `${node} tuvo aquí una excepción`,
-      started: (node) => `${node} lo ejecutó durante el arranque del clúster`,
-      restarted: (node, time) => `${node} lo ejecutó al volver a arrancar, a los ${time}`,
-      silence: (node, time) =>
-        `${node} lo ejecutó al arrancar, y en los ${time} previos a la lectura ningún nodo envió nada con los clientes inactivos`,
+      started: 'durante el arranque del clúster',
+      restarted: (time) => `al volver a arrancar, a los ${time}`,
+      silence: (time) =>
+        `al arrancar, y en los ${time} previos a la operación incorrecta ningún nodo envió nada con los clientes inactivos`,
       sent: (to, label) => `y envió a ${to} «${label}»`,
       received: (from, label) => `al recibir «${label}» de ${from}`,
       during: (request) => `durante «${request}»`,

@@ -4,7 +4,8 @@ import type { Language } from '../../harness/contract/language.ts';
 import type { Place, SendSite, SourceTrace, Turn } from '../../harness/contract/source.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import { linesBehind } from '../../reports/source/behind.ts';
-import { plumbingIn } from '../../reports/source/plumbing.ts';
+import { plumbingIn, plumbingOf } from '../../reports/source/plumbing.ts';
+import { Timeline } from '../../reports/source/timeline.ts';
 import type { FailedRun } from '../../reports/story/failedRun.ts';
 
 const ms = 1e6;
@@ -62,7 +63,7 @@ describe('the functions behind two leaders', () => {
 
   it('are those that changed the state and answered the rare request, and not the dispatcher', () => {
     assert.deepEqual(textOf()?.split('\n').slice(1, 3), [
-      'count (node.py:20–21): n2 ran it at 0.061 s, on “POST /vote → HTTP 200 ok: true” from n3, before the state of n2 showed role "leader"',
+      'count (node.py:20–21): n2 ran it at 0.061 s, on receiving “POST /vote → HTTP 200 ok: true” from n3, before the state of n2 showed role "leader"',
       'on_vote (node.py:10–11, 13): n3 ran it at 0.060 s, and sent n2 “POST /vote → HTTP 200 ok: true”',
     ]);
     assert.doesNotMatch(textOf()!, /dispatch|respond/);
@@ -96,12 +97,58 @@ describe('the functions behind two leaders', () => {
     assert.match(textOf({ interruptions: [interruption] })!, /^\ntick \(node\.py:40\)/);
   });
 
+  it('are not called the top level where no statement says so', () => {
+    const race = { node: 'n2', timeNs: ms, places: [at('', 41)], meanwhile: 'same-assignment' } as const;
+    assert.match(textOf({ interruptions: [race] })!, /^\nnode\.py:41: /);
+  });
+
+  it('leave out an exception whose line is in two files of the same name', () => {
+    const uncaught = [{ node: 'n1', timeNs: ms, error: 'KeyError', message: '', place: 'node.py:40' }];
+    const turns = { statements: [...statements, at('other', 40, 'old/node.py')], paths, all };
+    assert.doesNotMatch(textOf({ uncaught, turns })!, /exception/);
+  });
+
+  describe('with a helper', () => {
+    const helpers = [at('post', 70), at('post', 71)];
+    const turns = { statements: [...statements, ...helpers], paths: paths.with(1, [5, 6, 9, 10]), all };
+
+    it('share a line if they have the same node, moment and message', () => {
+      const both = /^count \(node\.py:20–21\), post \(node\.py:70–71\): n2 (ran them|los ejecutó) /m;
+      assert.match(textOf({ turns })!, both);
+      assert.match(textOf({ turns }, 'es')!, both);
+    });
+
+    it('leave it out if it sends several kinds of request from one line', () => {
+      const sites = [{ calls: [helpers[1]!], before: [] }];
+      const sending = (...types: string[]) =>
+        types.map((type) => ({ from: 'n2', to: 'n3', sentNs: ms, message: { type }, site: 0 }));
+      assert.match(
+        textOf({ turns, sites, messages: sending('GET /a/x', 'GET /a/y', 'connection refused') })!,
+        /post/,
+      );
+      assert.doesNotMatch(textOf({ turns, sites, messages: sending('GET /a/x', 'GET /b/x') })!, /post/);
+    });
+  });
+
   it('are unknown if no turn was recorded', () => {
     assert.equal(textOf({ turns: { statements, paths, all: [] } }), undefined);
   });
 });
 
 describe('code that only moves messages', () => {
+  it('includes what begins the handling of every kind of request, but not a helper of all handlers', () => {
+    const statements = [at('accept', 1), at('a', 2), at('b', 3), at('c', 4), at('save', 5)];
+    const paths = [1, 2, 3].map((handler) => [0, handler, 4]);
+    const all = paths.map((_, index): Turn => ['n1', (index + 1) * ms, 1, index]);
+    const messages = all.map(([to, timeNs]) => {
+      return { from: 'n2', to, sentNs: 1, timeNs, fate: 'arrived', message: { type: `GET /${timeNs}` } };
+    });
+    const run = { operations: [], trace: { messages } } as unknown as FailedRun;
+    const source = { sites: [], messages: [], responses: [], errors: [], excerpts: [] };
+    const isPlumbing = plumbingOf(new Timeline(run, source, { statements, paths, all }));
+    assert.deepEqual(statements.filter(isPlumbing), [at('accept', 1)]);
+  });
+
   it('includes the whole file of a framework', () => {
     const isPlumbing = plumbingIn([responseOf(at('get', 1), 'web.py'), responseOf(at('put', 2), 'web.py')]);
     assert.deepEqual([isPlumbing(at('parse', 5, 'web.py')), isPlumbing(at('put', 2))], [true, false]);
