@@ -12,7 +12,8 @@ from typing import Any, Callable, Tuple
 from . import failed_calls, host, kernel, sites
 from .patching import replace, when_imported
 
-# The exception's type, the program's innermost frame if it has one, the innermost line of a library, and its message.
+# The exception's type, the program's innermost frame if it has one, the innermost line of a library, and the
+# exception's message.
 Description = Tuple[str, Tuple[sites.Frame, ...], str, str]
 
 # A task or a job holds its exception for whoever asks. It counts once nobody has asked for this long.
