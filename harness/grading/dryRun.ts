@@ -19,6 +19,7 @@ import { reconcile } from './scoring/reconcile.ts';
 import { executesOwnFile, type GradableSubmission } from './submissions/assignRubrics.ts';
 import type { SubmissionSource } from './submissions/discover.ts';
 import { missingPackages, type MissingPackage } from './submissions/missingPackages.ts';
+import { otherUnitsIn } from './submissions/otherUnits.ts';
 import { versionsOf, type EquippedSubmission } from './toolchain/toolchain.ts';
 import type { TrialOptions } from './trials/trialOptions.ts';
 
@@ -48,6 +49,8 @@ export interface SubmissionPreview {
   readonly max: number;
   /** The items whose result is certain without a trial, grouped by its reason. */
   readonly problems: readonly Obstacle[];
+  /** The built-in units that its programs say they are for, where the rubric is for another. */
+  readonly otherUnits: readonly string[];
   readonly missingPackages: readonly MissingPackage[];
   readonly toolchain: readonly ToolVersion[];
   /** The newer versions that it declares, in sentences. Any points that it lost would be withheld. */
@@ -85,7 +88,10 @@ export async function dryRun(options: GradeOptions): Promise<DryRun> {
     });
     return {
       dryRun: true,
-      submissions: pending.map((one) => previewOf(one, survey, sandbox.options, language)),
+      submissions: pending.map((one) => ({
+        ...previewOf(one, survey, sandbox.options, language),
+        otherUnits: options.rubric === undefined ? [] : otherUnitsIn(one, options.rubric),
+      })),
       reconciliation: reconciliation && {
         ...reconciliation,
         ...(roster && { roster: rosterAccount(roster) }),
@@ -115,7 +121,7 @@ function previewOf(
   { selected, roster }: Survey,
   isolation: TrialOptions,
   language: string,
-): SubmissionPreview {
+): Omit<SubmissionPreview, 'otherUnits'> {
   const { name, folder, rubric } = submission;
   const source = selected.find((one) => one.name === name)!;
   const programs = [...submission.programs.values()];

@@ -21,6 +21,8 @@ const english = {
   replaced: 'the overlay replaces',
   withheld: 'would be withheld',
   zero: 'would earn nothing',
+  otherUnit: (name: string, unit: string): string =>
+    `${name} may be for another assignment: its submission.json has the name "${unit}"`,
   toolchain: 'Toolchain',
   unmet: 'would have any lost points withheld',
   lacks: 'Missing on this machine:',
@@ -41,6 +43,8 @@ const spanish: typeof english = {
   replaced: '"overlay" sustituye',
   withheld: 'quedaría pendiente',
   zero: 'no puntuaría',
+  otherUnit: (name, unit) =>
+    `${name} puede ser de otra práctica: su submission.json tiene el nombre "${unit}"`,
   toolchain: 'Herramientas',
   unmet: 'tendría pendientes los puntos que perdiera',
   lacks: 'Falta en esta máquina:',
@@ -63,6 +67,9 @@ export function dryRunSummary(run: DryRun, language: string): string {
   const sections = [
     ownerLines(run, language),
     run.submissions.flatMap((one) => problemLines(one, language)),
+    run.submissions.flatMap(({ name, otherUnits }) =>
+      otherUnits.flatMap((unit) => wrapped(words.otherUnit(name, unit))),
+    ),
     toolchainLines(run, language),
     packageLines(run, language),
     accountLines(run, language),

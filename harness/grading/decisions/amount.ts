@@ -61,3 +61,8 @@ export function readingsOf(amount: Amount, max: number, listMaxima: readonly num
     others.push({ points: roundedTo(2, 100 * points), isPenalty, isPercent: true });
   return others.length === 0 ? [] : [...others, { ...amount, outOf: max }];
 }
+
+/** In the rubric's points, of which the item or the submission has `max`. */
+export function pointsOf({ points, outOf }: Amount, max: number): number {
+  return outOf === undefined ? points : (points * max) / outOf;
+}

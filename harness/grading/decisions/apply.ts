@@ -3,7 +3,8 @@ import { relative } from 'node:path';
 import { staleDecisions, withItems, withoutDecisions } from '../../contract/decisions.ts';
 import { roundedTo } from '../../contract/enteredMark.ts';
 import type { Gradebook, ItemGrade, SubmissionGrade } from '../../contract/grading.ts';
-import type { Amount, Decision, DecisionRecord } from '../../contract/storedDecisions.ts';
+import type { Decision, DecisionRecord } from '../../contract/storedDecisions.ts';
+import { pointsOf } from './amount.ts';
 import type { Decisions } from './load.ts';
 import { isStale, matchDecisions, type DecisionContext } from './match.ts';
 
@@ -71,11 +72,6 @@ function penalised(grade: SubmissionGrade, records: readonly DecisionRecord[]): 
   );
   const penalty = { ...decisionOf(record, grade), before, points, ...(percent !== undefined && { percent }) };
   return { ...grade, score: roundedTo(totalDecimals, Math.max(0, before - points)), penalty };
-}
-
-/** In the rubric's points, of which the item or the submission has `max`. */
-function pointsOf({ points, outOf }: Amount, max: number): number {
-  return outOf === undefined ? points : (points * max) / outOf;
 }
 
 function decisionOf(record: DecisionRecord, grade: SubmissionGrade): Decision {

@@ -9,9 +9,11 @@ import { message, withCoded, type Phrase } from '../../contract/messages/index.t
 import { idOf } from '../exports/clues.ts';
 import { wordsOf } from '../exports/rowIndex.ts';
 import type { NameMatch, SubmissionNames } from '../exports/submissionNames.ts';
+import { inHundredths } from '../scoring/itemGrade.ts';
 import { amountText, isSameAmount, readingsOf } from './amount.ts';
 import type { Decisions } from './load.ts';
 import { rewritten, type DecisionRow } from './table.ts';
+import { priceUncoveredBy } from './uncoveredPrice.ts';
 
 /** What a table is read against. */
 export interface DecisionContext {
@@ -52,7 +54,7 @@ export function matchDecisions(
   const confirmed = (row: DecisionRow): string =>
     rewritten(row, { reason: decisionWords(context.language).confirmed(row.reason) });
 
-  const matches = fresh.map((match): Match => {
+  const current = fresh.map((match): Match => {
     if (match.record === undefined) return match;
     const { row, record: own } = match;
     const old = known.find((one) => isSame(one, own));
@@ -63,6 +65,7 @@ export function matchDecisions(
     const why = message('decisions.total-precedes-item');
     return { row, why, submissions: [record.submission], replacements: [confirmed(row)] };
   });
+  const matches = withoutUncoveredPrices(current, book, context.language);
 
   const applied = matches.flatMap(({ record }) => record ?? []);
   const unapplied = matches.filter(({ record }) => record === undefined);
@@ -105,9 +108,17 @@ function matchOf(row: DecisionRow, { submissions, shard }: Gradebook, context: D
     return rejection(message('names.ambiguous', { name, names: found.candidates.join(', ') }));
   const grade = submissions.find((one) => found.kind !== 'none' && one.name === found.submission);
   // The row may be another shard's. The merge reports it if it is nobody's.
-  if (grade === undefined) return shard ? { row } : rejection(message('decisions.no-submission', { name }));
+  if (grade === undefined) return shard ? { row } : unknownName(row, context.names);
   if (found.kind === 'member') return rejection(message('decisions.member', { name, team: grade.name }));
   return matchIn(grade, row, context.listMaxima(grade.name));
+}
+
+function unknownName(row: DecisionRow, names: SubmissionNames): Match {
+  const { submission: name } = row;
+  const submissions = names.similarTo(name);
+  if (submissions.length === 0) return { row, why: message('decisions.no-submission', { name }) };
+  const replacements = submissions.map((submission) => rewritten(row, { submission }));
+  return { row, why: message('decisions.similar-submission', { name }), submissions, replacements };
 }
 
 function matchIn(grade: SubmissionGrade, row: DecisionRow, listMaxima: readonly number[]): Match {
@@ -180,6 +191,30 @@ function withoutConflicts(matches: readonly Match[]): readonly Match[] {
     if (rival === undefined) return match;
     const why = message('decisions.conflict', { row: rival.row.row });
     return { row, why, submissions: [own.submission], replacements: [rewritten(row, {})] };
+  });
+}
+
+/** Only the teacher can say whether the promise was broken by the mistake that has been forgiven, or by another. */
+function withoutUncoveredPrices(
+  matches: readonly Match[],
+  book: Gradebook,
+  language: string,
+): readonly Match[] {
+  const records = matches.flatMap(({ record }) => record ?? []);
+  const reason = decisionWords(language).blanks[1]!;
+  return matches.map((match) => {
+    const { row, record } = match;
+    const grade = book.submissions.find(({ name }) => name === record?.submission);
+    if (record === undefined || grade === undefined) return match;
+    const own = records.filter(({ submission }) => submission === grade.name);
+    const uncovered = priceUncoveredBy(record, own, grade);
+    if (uncovered === undefined) return match;
+    const { item, points: price } = uncovered;
+    const replacements = [inHundredths(Math.max(0, item.points - price)), item.points].map((points) =>
+      rewritten(row, { item: item.id, points: amountText({ points }, row.decimalSign), reason }),
+    );
+    const why = message('decisions.uncovers-price', { item: item.id });
+    return { row, why, submissions: [grade.name], replacements };
   });
 }
 

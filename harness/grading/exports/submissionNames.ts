@@ -1,5 +1,6 @@
 /** Finds a submission by what a teacher calls it: its own name, its team's, or its student's name, number or address. */
 import { visible } from '../../../reports/data/text.ts';
+import { closest } from '../../base/closest.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { platformName, prefixName } from '../submissions/platformNames.ts';
@@ -7,7 +8,7 @@ import type { Row } from './cells.ts';
 import { groupColumn, idOf, namesIn, type NamedSubmission } from './clues.ts';
 import type { MatchedRoster } from './entries.ts';
 import { labelOf } from './roster.ts';
-import { RowIndex } from './rowIndex.ts';
+import { RowIndex, wordsOf } from './rowIndex.ts';
 
 /** `member`: the name is that of one of several students who share the submission. */
 export type NameMatch =
@@ -22,6 +23,9 @@ interface Entry {
   /** The submission or, if there is none, the student. */
   readonly label: string;
 }
+
+/** A word that more submissions share, such as "team", says nothing about which was meant. */
+const suggestionsMax = 5;
 
 export class SubmissionNames {
   private readonly exact: readonly string[];
@@ -49,6 +53,28 @@ export class SubmissionNames {
       submission: candidates[0]!,
     };
   }
+
+  /** The submissions that an unknown name may stand for: it lacks some words of theirs, has a word more, or is mistyped. */
+  similarTo(name: string): readonly string[] {
+    const typed = wordsOf(name);
+    const known = this.entries.flatMap(({ names, ...entry }) =>
+      names.map((one) => ({ ...entry, words: wordsOf(one) })),
+    );
+    const overlapping = known.filter(
+      ({ words }) => isPartOf(typed, words) || (words.length > 1 && isPartOf(words, typed)),
+    );
+    // Every number of a class differs by a digit from some other.
+    const spellings = known.map(({ words }) => words.join(' ')).filter((one) => !/\d/.test(one));
+    const nearest = closest(typed.join(' '), spellings);
+    const found =
+      overlapping.length > 0 ? overlapping : known.filter(({ words }) => words.join(' ') === nearest);
+    const labels = [...new Set(found.filter(({ kind }) => kind !== 'none').map(({ label }) => label))];
+    return labels.length <= suggestionsMax ? labels : [];
+  }
+}
+
+function isPartOf(words: readonly string[], all: readonly string[]): boolean {
+  return words.length > 0 && words.every((word) => all.includes(word));
 }
 
 function ownEntries({ name: label, submitters = [] }: NamedSubmission): readonly Entry[] {

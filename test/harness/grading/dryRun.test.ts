@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { dryRunSummary } from '../../../harness/cli/grade/dryRunSummary.ts';
 import { dryRun, type DryRun } from '../../../harness/grading/dryRun.ts';
 import { grade } from '../../../harness/grading/grade.ts';
 import { writeFiles } from '../../../harness/grading/rubrics/teacherFiles.ts';
@@ -36,6 +37,23 @@ describe('a dry run', () => {
     const { isWithheld, why } = submissions[1]?.problems[0] ?? assert.fail();
     assert.match(why, /link into another submission, and/);
     assert.ok(isWithheld);
+  });
+
+  it('names a hand-in whose manifest is that of another unit', async () => {
+    const names = { ana: 'g-counter', bo: 'read-write-quorums', cy: 'my-store' };
+    for (const [student, name] of Object.entries(names))
+      writeFiles(at(student), {
+        'submission.json': manifest({ name, run: ['node', 'node.mjs'] }),
+        'node.mjs': '',
+      });
+    const options = { submissions: Object.keys(names).map(at), out: at('out'), unsafeNoSandbox: true };
+    const run = await dryRun({ ...options, rubric: 'read-write-quorums' });
+    assert.deepEqual(
+      run.submissions.map(({ otherUnits }) => otherUnits),
+      [['g-counter'], [], []],
+    );
+    assert.match(dryRunSummary(run, 'en'), /^ana may be for another assignment[^]*"g-counter"/m);
+    assert.doesNotMatch(dryRunSummary(await dryRun({ ...options, rubric: 'quorum' }), 'en'), /another/);
   });
 
   it('withholds a program that brings its own adapter, as a grading does', async () => {

@@ -84,6 +84,11 @@ export const decisionMessages = {
     en: ({ name }) => `no graded submission belongs to "${name}"`,
     es: ({ name }) => `ninguna entrega calificada corresponde a "${name}"`,
   }),
+  'decisions.similar-submission': entry<Texts<'name'>>({
+    en: ({ name }) => `no graded submission belongs to "${name}". If you meant a similar name, write`,
+    es: ({ name }) =>
+      `ninguna entrega calificada corresponde a "${name}". Si te referías a un nombre parecido, escribe`,
+  }),
   'decisions.member': entry<Texts<'name' | 'team'>>({
     en: ({ name, team }) =>
       `"${name}" is in a team. Write "${team}" to decide for all of it, or put one member's grade in the roster`,
@@ -123,6 +128,12 @@ export const decisionMessages = {
       'this total would cancel a later decision about an item. Delete it, make it a penalty such as -10%, or confirm it with this row',
     es: () =>
       'este total anularía una decisión posterior sobre un criterio. Bórralo, cámbialo por una penalización como -10% o confírmalo con esta fila',
+  }),
+  'decisions.uncovers-price': entry<Texts<'item'>>({
+    en: ({ item }) =>
+      `the program also broke a promise of "${item}", which cost less because these points were lost already. Keep this row, and add the first of these to charge that promise, or the second to forgive it`,
+    es: ({ item }) =>
+      `el programa también incumplió una promesa de "${item}", que costó menos porque estos puntos ya estaban perdidos. Conserva esta fila, y añade la primera de estas para cobrar esa promesa, o la segunda para perdonarla`,
   }),
   'decisions.conflict': entry<{ row: number }>({
     en: ({ row }) =>

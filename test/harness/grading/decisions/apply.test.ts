@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitCodeOf, gradesSummary } from '../../../../harness/cli/grade/summary.ts';
-import type { Gradebook, SubmissionGrade } from '../../../../harness/contract/grading.ts';
+import type { Gradebook, ItemGrade, SubmissionGrade } from '../../../../harness/contract/grading.ts';
 import { searchName } from '../../../../harness/contract/statement.ts';
 import { decideGrades } from '../../../../harness/grading/decisions/decide.ts';
 import { loadDecisions } from '../../../../harness/grading/decisions/load.ts';
@@ -125,6 +125,59 @@ describe("the teacher's decisions", () => {
     const book = write([submissionGrade('cy', [bo.items[0]!, blocked])], ['cy,writes,6,Read it']);
     assert.match(summary(book), /cy +6 of 20\n.*Ordeal: 4 of 10/);
     assert.equal(groupsByCause(book.submissions[0]!.items)[0]!.blocked.length, 1);
+  });
+
+  describe('that give back the points which paid for a broken promise', () => {
+    const brokenPromise = { rule: 'delivered', item: 'repairs' } as const;
+    const search = { name: searchName, outcome: 'violated', seconds: 1, repeat: '', brokenPromise } as const;
+    const blocked = itemGrade('writes', 0, { status: 'blocked', blockedBy: 'reads' });
+    const pair = (repairs: Partial<ItemGrade>): SubmissionGrade =>
+      submissionGrade('cy', [bo.items[0]!, blocked, itemGrade('repairs', 16, { max: 16, ...repairs })]);
+    const absorbed = pair({ status: 'passed', uncharged: [search] });
+    const marked = (grade: SubmissionGrade, ...rows: readonly string[]): number | 'waits' => {
+      const [decided] = write([grade], rows).submissions;
+      return decided!.needsPerson ? 'waits' : decided!.score;
+    };
+
+    it('make the mark wait, with the rows that settle it', () => {
+      const book = write([absorbed], ['cy,writes,10,Upheld']);
+      assert.equal(exitCodeOf(book), 2);
+      assert.match(summary(book), /promise of "repairs".*\ncy,repairs,10,REASON\ncy,repairs,16,REASON$/m);
+      assert.equal(marked(absorbed, 'cy,writes,10,Upheld'), 'waits');
+      assert.equal(marked(absorbed, 'cy,writes,10,Upheld', 'cy,total,-10%,Late'), 'waits');
+      assert.equal(marked(absorbed, 'cy,writes,10,Upheld', 'cy,repairs,10,Not repaired'), 20);
+      assert.equal(marked(absorbed, 'cy,writes,10,Upheld', 'cy,repairs,16,Same mistake'), 26);
+      assert.equal(marked(absorbed, 'cy,writes,10,Upheld', 'cy,total,22,Oral exam'), 22);
+    });
+
+    it('never earn more than the broken promise alone would, and wait only if they would', () => {
+      const alone = 36 - 16;
+      for (const reads of [0, 3, 10])
+        for (const writes of [0, 1, 4, 5, 10]) {
+          const sum = reads + writes + 16;
+          const rows = [`cy,reads,${reads},Upheld`, `cy,writes,${writes},Upheld`];
+          assert.equal(marked(absorbed, ...rows), sum > alone ? 'waits' : sum);
+        }
+    });
+
+    it('wait if the promise was charged in part, but not if it was kept or is of another program', () => {
+      assert.equal(marked(pair({ points: 12, max: 24, trials: [search] }), 'cy,writes,10,Upheld'), 'waits');
+      assert.equal(marked(pair({ status: 'passed' }), 'cy,writes,10,Upheld'), 26);
+      const unit = { id: 'counter', title: 'Counter' };
+      assert.equal(marked(pair({ status: 'passed', uncharged: [search], unit }), 'cy,writes,10,Upheld'), 26);
+    });
+  });
+
+  it('suggest the submissions of similar names, whose marks wait', () => {
+    const list = 'Name,ID\nÍñigo Muñoz Pérez,1001\nAna Ruiz Gil,1002\nAna Ruiz Sanz,1003\nLi Wu,1004';
+    const grades = ['1001', '1002', '1003', '1004'].map((name) => ({ ...bo, name }));
+    const waiting = (name: string): string =>
+      write(grades, [`${name},reads,5,a`], list)
+        .submissions.flatMap((grade) => (grade.needsPerson ? grade.name : []))
+        .join();
+    assert.match(summary(write(grades, ['Íñigo Muñoz,reads,5,a'], list)), /similar name.*\n1001,reads,5,a$/m);
+    const names = ['inigo munoz', 'Ana Ruiz', 'Li Wu Chen', 'Ana Riuz Sanz', 'Eva Paz', '1005'];
+    assert.deepEqual(names.map(waiting), ['1001', '1002,1003', '1004', '1003', '', '']);
   });
 
   it('do not go to the namesake of a student who is not graded yet', async () => {
