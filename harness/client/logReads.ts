@@ -52,7 +52,10 @@ export class LogReads {
     if (!path.startsWith(readPrefix)) return (outcome) => outcome;
     const key = decodeURIComponent(path.slice(readPrefix.length));
     const isAcknowledged = this.acknowledgedKeys.has(key);
-    return (outcome) => this.afterRead({ ...request, node, key, isAcknowledged }, outcome);
+    return (outcome) => {
+      const amended = this.afterRead({ ...request, node, key, isAcknowledged }, outcome);
+      return amended.kind === 'answer' && isAcknowledged ? { ...amended, logOf: this.logOf } : amended;
+    };
   }
 
   private afterWrite(node: NodeId, keys: readonly string[], outcome: WireOutcome): WireOutcome {

@@ -132,6 +132,8 @@ const since = {
   'liveness-warnings': 4,
   /** The run of a server is abandoned in a storm of requests that lasts (guests/lastingStorm.ts). */
   'lasting-storms': 4,
+  /** A search records the writes in a storage node's log files, and waits until they match (checkers/promises/logRule.ts). */
+  'recorded-logs': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -142,6 +142,8 @@ export type WireOutcome =
       readonly raw?: RawResponse;
       /** Set if a user's code has reported a refusal. */
       readonly refusal?: Refusal;
+      /** Reads a node's log file. Set for a storage node's read of a key that has an acknowledged write (client/logReads.ts). */
+      readonly logOf?: (node: NodeId) => string;
     }
   /** A new connection was refused, so the request was never sent. */
   | { readonly kind: 'refused'; readonly why?: string }

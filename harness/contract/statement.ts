@@ -45,6 +45,7 @@ export type RuleName =
   | 'delivered'
   | 'repaired'
   | 'agreed'
+  | 'logged'
   | 'clocks';
 
 /** A rule over the history (checkers/promises), and when it applies. */

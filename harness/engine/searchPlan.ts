@@ -6,6 +6,7 @@ import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 import { message } from '../contract/messages/index.ts';
+import { applies } from '../contract/revisions.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import { searchName, type Statement } from '../contract/statement.ts';
 import { passesQuorumSizes } from '../contract/submission.ts';
@@ -46,7 +47,7 @@ export function planSearch<Model extends System>(
   runtime: RuntimeAbilities,
   { actions, revision }: SearchSource,
 ): SearchPlan<Model> {
-  return planActions(target, runtime, (...drawn) => actions ?? drawRun(...drawn, revision));
+  return planActions(target, runtime, (...drawn) => actions ?? drawRun(...drawn, revision), revision);
 }
 
 /** For real processes: overlapping clients, and no faults. Throws UsageError. */
@@ -59,6 +60,7 @@ function planActions<Model extends System>(
   target: SystemUnderTest<Model>,
   runtime: RuntimeAbilities | undefined,
   draw: (statement: Statement, layout: Layout, seed: number) => readonly SearchAction[],
+  revision?: number,
 ): SearchPlan<Model> {
   const timeLimit = runtime === undefined ? realSecondsMax : timeLimitSeconds;
   const { seed = 1, set = [] } = target.settings;
@@ -88,6 +90,8 @@ function planActions<Model extends System>(
   const nodes = cluster.members.map((_, at) => at + 1);
   const proxy = cluster.members.includes(entrances[0]!) ? undefined : nodes.length + 1;
   const actions = draw(statement, { nodes, proxy }, seed);
+  const recordsLogs = data === 'log' && applies('recorded-logs', revision);
+  const script = { actions, isReal: runtime === undefined, recordsLogs };
   return {
     ...plan,
     actions,
@@ -97,8 +101,7 @@ function planActions<Model extends System>(
         ...options,
         description: { ...options.description, deduplicates: false, claim: noClaim },
         skipsFirstWrite: beginsAtStartUp(actions),
-        lead: (run) =>
-          new SearchDirector({ actions, isReal: runtime === undefined }, statement, cluster, run),
+        lead: (run) => new SearchDirector(script, statement, cluster, run),
       }),
   };
 }

@@ -11,6 +11,7 @@ import { conclude } from '../conclude.ts';
 import { indicesOf } from '../describe.ts';
 import { storedData } from '../evidence.ts';
 import { Facts, type Breach, type Cluster, type Rule } from './facts.ts';
+import { logged } from './logRule.ts';
 import { answered, recovers, refused, served } from './outcomeRules.ts';
 import { requestPhrase } from './phrases.ts';
 import { brokenPromiseKind, promiseCheckerName, type Request } from './record.ts';
@@ -45,6 +46,7 @@ const rules: Readonly<Record<RuleName, Rule>> = {
   repaired: onSuccessful('read', repaired),
   delivered: onSuccessful('read', delivered),
   agreed: onSuccessful('read', agreed),
+  logged: onSuccessful('read', logged),
   clocks: onSuccessful('update', clocks),
 };
 

@@ -26,7 +26,12 @@ export interface RequestDetails {
   readonly isOfLog?: true;
   /** The vector clock in the response to a write. */
   readonly clock?: Json;
+  /** At the end of a read: the log files that had changed since they were last recorded. */
+  readonly logs?: Logs;
 }
+
+/** By node, the writes in its log file, as the indexes of their invocations. */
+export type Logs = Readonly<Record<string, readonly number[]>>;
 
 /** In milliseconds since the start of the run. */
 export interface Span {

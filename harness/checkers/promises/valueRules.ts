@@ -137,7 +137,7 @@ function mayLag({ isOfLog }: Request, { data }: Facts): boolean {
  * When the group had been connected for `seconds`, between `sinceMs` and the read. The time starts again with every restart,
  * since a node may have to learn again which of its writes are confirmed.
  */
-function deadlineOf(
+export function deadlineOf(
   read: Request,
   group: readonly string[],
   sinceMs: number,

@@ -1,8 +1,9 @@
 /** Has a `Script` play each action of a generated run as steps of a directed test, and stops at a broken promise. */
 import type { NodeId } from '../../base/ids.ts';
-import { fieldsOf, type Json } from '../../base/json.ts';
+import { fieldsOf } from '../../base/json.ts';
 import { Facts, type Cluster } from '../../checkers/promises/facts.ts';
 import { firstBroken } from '../../checkers/promises/index.ts';
+import { logDifferences, LogRecorder } from '../../checkers/promises/logRule.ts';
 import { retryGapMaxMs } from '../../checkers/promises/outcomeRules.ts';
 import { searchEvents } from '../../checkers/promises/record.ts';
 import type { NodeResponse } from '../../client/client.ts';
@@ -37,6 +38,7 @@ export interface SearchScript {
   readonly actions: readonly SearchAction[];
   /** A real run cannot be shrunk. So its promises are checked before every wait, and it ends close to its failure. */
   readonly isReal: boolean;
+  readonly recordsLogs?: boolean;
 }
 
 export class SearchDirector implements Director {
@@ -60,12 +62,14 @@ export class SearchDirector implements Director {
   private messages: ObservedMessage[] = [];
   /** The details of requests, until they can be recorded. */
   private readonly details: NemesisEvent['value'][] = [];
-  private lastClock: Json | undefined;
+  private readonly logs: LogRecorder | undefined;
+  private lastResponse: NodeResponse['outcome'] | undefined;
 
   constructor(script: SearchScript, statement: Statement, cluster: Cluster, run: DirectedRun) {
     this.run = run;
     this.statement = statement;
     this.cluster = cluster;
+    this.logs = script.recordsLogs === true ? new LogRecorder() : undefined;
     this.numbered = [...new Set([...run.members, ...run.entrances])];
     this.waits = this.playAll(script);
   }
@@ -77,17 +81,21 @@ export class SearchDirector implements Director {
 
   observe(op: Op): void {
     this.history.push(op);
+    this.logs?.observe(op);
     this.script?.handle(op);
   }
 
   onResponse({ outcome }: NodeResponse): void {
-    this.lastClock = fieldsOf(outcome.body)['vector_clock'];
+    this.lastResponse = outcome;
   }
 
   amend({ index, f }: Op, completion: Completion): Completion {
-    const clock = this.statement.data === 'causal' ? this.lastClock : undefined;
-    if (f === 'write' && completion.type === 'ok' && clock !== undefined)
-      this.details.push({ op: index, clock });
+    if (completion.type !== 'ok') return completion;
+    const { body, logOf } = this.lastResponse ?? {};
+    const clock = this.statement.data === 'causal' ? fieldsOf(body)['vector_clock'] : undefined;
+    if (f === 'write' && clock !== undefined) this.details.push({ op: index, clock });
+    if (f === 'read' && this.logs !== undefined && logOf !== undefined)
+      this.details.push({ op: index, logs: this.logs.changes(this.run.members, logOf) });
     return completion;
   }
 
@@ -149,6 +157,7 @@ export class SearchDirector implements Director {
     return (
       reads.length === 0 ||
       reads.some((read) => facts.missedBy(read, facts.updatesBefore(read)).length > 0) ||
+      reads.some((read) => [...logDifferences(read, facts)].length > 0) ||
       reads.some((read) => reads.some(({ key, value }) => key === read.key && value !== read.value))
     );
   }

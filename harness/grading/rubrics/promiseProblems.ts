@@ -31,6 +31,7 @@ export function promiseProblems(itemPath: string, item: RubricItem, rubric: Rubr
 
 /** The field that rules out every request of every run, if one does. */
 function unmetField({ rule, of, after, levels }: StatedPromise, conditions: Conditions): string | undefined {
+  if (rule === 'logged' && conditions.data !== 'log') return 'rule';
   const judged = rule === 'clocks' ? 'update' : 'read';
   if (!rulesOfAnyRequest.includes(rule) && (of ?? judged) !== judged) return 'of';
   const faults = new Set<string>(conditions.faults?.map((name) => (name === 'one-way' ? 'partition' : name)));

@@ -20,7 +20,15 @@ const patienceMinSeconds = 5;
 /** Their `seconds` are about requests. Those of the other rules are about the nodes' copies. */
 const requestRules: readonly RuleName[] = ['answered', 'served', 'recovers'];
 /** They judge only the values of successful requests, by the order of those requests. */
-const untimedRules: readonly RuleName[] = ['written', 'monotonic', 'own-writes', 'stored', 'fresh', 'clocks'];
+const untimedRules: readonly RuleName[] = [
+  'written',
+  'monotonic',
+  'own-writes',
+  'stored',
+  'fresh',
+  'logged',
+  'clocks',
+];
 
 export function conditionsOf(rubric: Rubric, program: string | undefined): Conditions | undefined {
   const own = program === undefined ? undefined : rubric.programs?.[program]?.conditions;

@@ -110,6 +110,18 @@ export const promiseMessages = {
     es: ({ value, other, read, seconds }) =>
       `devolvió ${value}, y la ${read} devolvió ${other}, aunque todos los nodos estuvieron conectados ${seconds} s desde la última actualización`,
   }),
+  'promise.not-logged': entry<Texts<'node' | 'write' | 'why'>>({
+    en: ({ node, write, why }) =>
+      `found that the log file of ${node} has no line for the ${write}, which had been acknowledged${why}`,
+    es: ({ node, write, why }) =>
+      `encontró que el archivo de log de ${node} no tiene ninguna línea para la ${write}, que se había confirmado${why}`,
+  }),
+  'promise.other-order': entry<Texts<'node' | 'leader' | 'write' | 'later' | 'why'>>({
+    en: ({ node, leader, write, later, why }) =>
+      `found that the log file of ${node} has the ${later} before the ${write}, and that of ${leader} has them the other way round. Both had been acknowledged${why}`,
+    es: ({ node, leader, write, later, why }) =>
+      `encontró que el archivo de log de ${node} tiene la ${later} antes que la ${write}, y el de ${leader} las tiene al revés. Ambas se habían confirmado${why}`,
+  }),
   'promise.clock': entry<Texts<'fault' | 'write'>>({
     en: ({ fault, write }) => `${fault}. That is the ${write}, which its node or its client knew`,
     es: ({ fault, write }) => `${fault}. Se trata de la ${write}, que su nodo o su cliente conocía`,

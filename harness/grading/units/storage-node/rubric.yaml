@@ -24,9 +24,10 @@ items:
     tests: [write-and-read]
     promises:
       - { rule: own-writes, unless: [kill] }
+      - { rule: logged, unless: [kill] }
     hints:
-      - en: Without a /leer route, each write must be a line of JSON in log_NODE_ID.txt before you respond.
-        es: Sin la ruta /leer, cada escritura debe ser una línea JSON de log_NODE_ID.txt antes de responder.
+      - en: Each write must be a line of JSON in log_NODE_ID.txt before you respond.
+        es: Cada escritura debe ser una línea JSON de log_NODE_ID.txt antes de responder.
   - id: minimum
     title:
       en: Only the leader takes a write, with the minimum of confirmations
@@ -64,6 +65,7 @@ items:
     promises:
       - { rule: own-writes, after: [kill] }
       - { rule: monotonic, after: [kill] }
+      - { rule: logged, after: [kill] }
     hints:
       - en: A killed node gets no chance to save anything. What is in its file then, and what does it do with that file when it starts?
         es: Un nodo que se cae no tiene ocasión de guardar nada. ¿Qué hay entonces en su archivo, y qué hace con él al arrancar?
@@ -80,9 +82,11 @@ items:
       - { rule: monotonic, unless: [kill] }
       - { rule: delivered, seconds: 12, unless: [kill] }
       - { rule: agreed, seconds: 12, unless: [kill] }
+      - { rule: logged, seconds: 12, unless: [kill] }
       # The statement sets no deadline for a follower that was down.
       - { rule: delivered, seconds: 60 }
       - { rule: agreed, seconds: 60 }
+      - { rule: logged, seconds: 60 }
     hints:
       - en: How does the leader find out what a follower lacks, also after a restart? A write may arrive twice, or before an earlier one.
         es: ¿Cómo averigua el líder qué le falta a un seguidor, también tras un reinicio? Una escritura puede llegar dos veces, o antes que otra anterior.

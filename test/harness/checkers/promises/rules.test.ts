@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { signatureOf } from '../../../../harness/campaign/trials/signature.ts';
 import { firstBroken, promiseChecker } from '../../../../harness/checkers/promises/index.ts';
-import { searchEvents } from '../../../../harness/checkers/promises/record.ts';
+import { searchEvents, type Logs } from '../../../../harness/checkers/promises/record.ts';
 import type { Conditions, RuleName, StatedPromise } from '../../../../harness/contract/statement.ts';
 import { add, fault, fromStartUp, historyOf, members, read, write, type Part } from './timedHistory.ts';
 
@@ -33,6 +33,10 @@ const refusal = write(20, 'n1', 1, fails);
 const relapse = [write(19, 'proxy', 1), write(20, 'proxy', 2, fails)];
 const attempts = (...times: number[]) => times.map((at) => write(at, 'proxy', at, fails));
 const unrepaired = [first, read(2, 'n1', 1), isolate(6, 99, 'n2'), read(7, 'n2', null)];
+
+/** The first two writes are the events 0 and 3 of a history. */
+const logsAt = (at: number, node: string, logs: Logs) => read(at, node, 2, { logs });
+const lacking = { n1: [0, 3], n2: [3] };
 
 const tables: Readonly<Record<RuleName, readonly Table[]>> = {
   answered: [
@@ -277,6 +281,44 @@ const tables: Readonly<Record<RuleName, readonly Table[]>> = {
         'an early read': [...rivals, read(13, 'n1', 1), read(15, 'n2', 2)],
         'a write in between': [first, read(14, 'n1', 1), write(15, 'n2', 2), read(30, 'n2', 2)],
         'a refused write that stays': [first, write(1, 'n2', 2, fails), read(14, 'n1', 1), read(15, 'n2', 2)],
+      },
+    },
+  ],
+  logged: [
+    {
+      data: 'log',
+      broken: {
+        "a leader's log without an overwritten write": [...overwritten, logsAt(3, 'n1', { n1: [3] })],
+      },
+      kept: {
+        'a follower that is behind': [...overwritten, logsAt(30, 'n2', lacking)],
+        'a write that is still open': [...overwritten, logsAt(2.05, 'n1', { n1: [0] })],
+        'a run that records no logs': [...overwritten, read(3, 'n1', 2)],
+      },
+    },
+    {
+      data: 'log',
+      seconds: 12,
+      broken: {
+        'a missing line': [...overwritten, logsAt(14, 'n2', lacking)],
+        'a log that has not changed since': [...overwritten, logsAt(3, 'n2', lacking), logsAt(14, 'n2', {})],
+        'another order of two keys': [
+          first,
+          write(2, 'n1', 2, { key: 'other' }),
+          logsAt(15, 'n2', { n1: [0, 3], n2: [3, 0] }),
+        ],
+      },
+      kept: {
+        'a look before the deadline': [...overwritten, isolate(2.5, 5, 'n2'), logsAt(16, 'n2', lacking)],
+        'a line that has come since': [
+          ...overwritten,
+          logsAt(3, 'n2', lacking),
+          logsAt(14, 'n2', { n2: [0, 3] }),
+        ],
+        'a write that got an error': [write(1, 'n1', 1, fails), write(2, 'n1', 2), logsAt(15, 'n2', lacking)],
+        'a write that the leader has lost': [...overwritten, logsAt(15, 'n2', { n1: [3], n2: [3] })],
+        'the order that the leader chose': [...overwritten, logsAt(15, 'n2', { n1: [3, 0], n2: [3, 0] })],
+        'a repeated line': [...overwritten, logsAt(15, 'n2', { n1: [0, 3], n2: [3, 0, 3] })],
       },
     },
   ],

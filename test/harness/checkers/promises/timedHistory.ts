@@ -17,6 +17,7 @@ interface Options extends RequestDetails {
   readonly lasts?: number;
   readonly fails?: true;
   readonly client?: number;
+  readonly key?: string;
 }
 
 const ns = (seconds: number): number => Math.round(seconds * 1e9);
@@ -26,10 +27,10 @@ function request(f: string) {
     at: number,
     node: string,
     value: Json,
-    { lasts = 0.1, fails, client, ...details }: Options = {},
+    { lasts = 0.1, fails, client, key = 'k', ...details }: Options = {},
   ): Part =>
     (number) => {
-      const common = { f, key: 'k', node, process: client ?? 100 + number };
+      const common = { f, key, node, process: client ?? 100 + number };
       const outcome = fails ? ({ type: 'info', error: '503' } as const) : ({ type: 'ok' } as const);
       return [
         { ...common, type: 'invoke', timeNs: ns(at), value: f === 'read' ? null : value, details },

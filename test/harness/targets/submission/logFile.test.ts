@@ -3,6 +3,7 @@ import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { fieldsOf } from '../../../../harness/base/json.ts';
+import { LogReads } from '../../../../harness/client/logReads.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
 import type { WireRequest } from '../../../../harness/contract/wire.ts';
 import { logReadsOf, readLogFile } from '../../../../harness/targets/submission/logFile.ts';
@@ -33,7 +34,7 @@ function readerOf(files: Record<string, string>, reads = 'leader', env = {}) {
       given,
     );
     assert(outcome.kind === 'answer');
-    return outcome === given ? 'unchanged' : (fieldsOf(outcome.body)['valor'] ?? outcome.status);
+    return outcome.body === given.body ? 'unchanged' : (fieldsOf(outcome.body)['valor'] ?? outcome.status);
   };
 }
 
@@ -68,6 +69,18 @@ describe("a storage node's log", () => {
     assert.deepEqual([read(1, 200), read(2, 404)], ['unchanged', 'unchanged']);
     const isOfLog = true;
     assert.deepEqual([read(2, 404, 'x', { isOfLog }), read(3, 404, 'x', { isOfLog })], [1, 'unchanged']);
+  });
+
+  it('is offered as a whole with the read of an acknowledged key, also if the read route serves it', () => {
+    const reads = new LogReads((node) => `log of ${node}`, true);
+    const success = { kind: 'answer', status: 200, body: { valor: 1 } } as const;
+    const offered = (): string | undefined => {
+      const outcome = reads.onRequest(nodeId(2), { method: 'GET', path: '/leer/x' })(success);
+      return outcome.kind === 'answer' ? outcome.logOf?.(nodeId(1)) : undefined;
+    };
+    assert.equal(offered(), undefined);
+    reads.onRequest(nodeId(1), { method: 'POST', path: '/escribir', body: { x: 1 } })(success);
+    assert.equal(offered(), 'log of n1');
   });
 
   it('does not hide that a read route has lost a key', () => {
