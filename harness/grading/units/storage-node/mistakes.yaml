@@ -291,3 +291,18 @@
   edits:
     - replace: request.body["entries"][known:]
       with: request.body["entries"]
+
+- name: sends-latest-values
+  description:
+    en: sends a follower that is behind only the latest value of each key
+    es: envía a un seguidor atrasado solo el último valor de cada clave
+  must: [catches-up]
+  mark: 72
+  loses: { catches-up: 28 }
+  edits:
+    - replace: 'def replicate(follower, start):'
+      with: 'def replicate(follower, start, is_snapshot=False):'
+    - replace: "        entries = log[start:]\n"
+      with: "        entries = log[start:]\n    if is_snapshot:\n        latest = {tuple(entry): entry for entry in entries}\n        entries = [entry if entry is latest[tuple(entry)] else {} for entry in entries]\n"
+    - replace: replicate(node_url, body["length"])
+      with: replicate(node_url, body["length"], is_snapshot=True)
