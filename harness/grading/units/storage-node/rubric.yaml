@@ -83,7 +83,6 @@ items:
       - { rule: delivered, seconds: 12, unless: [kill] }
       - { rule: agreed, seconds: 12, unless: [kill] }
       - { rule: logged, seconds: 12, unless: [kill] }
-      # The statement sets no deadline for a follower that was down.
       - { rule: delivered, seconds: 60 }
       - { rule: agreed, seconds: 60 }
       - { rule: logged, seconds: 60 }
