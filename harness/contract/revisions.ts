@@ -134,6 +134,8 @@ const since = {
   'lasting-storms': 4,
   /** A search records the writes in a storage node's log files, and waits until they match (checkers/promises/logRule.ts). */
   'recorded-logs': 4,
+  /** A small run of a search ends with faults that strike a repair (directed/search/repairEpisode.ts). */
+  'interrupted-repairs': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -41,6 +41,14 @@ export function isolation(node: number, mode: Mode): DrawnFault {
   return { start: 'partition', nodes: [node], mode };
 }
 
+/** Cuts the links between two groups, in both directions. */
+export function apart(one: readonly number[], other: readonly number[], mode: Mode): readonly DrawnFault[] {
+  return [
+    { start: 'partition', from: one, to: other, mode },
+    { start: 'partition', from: other, to: one, mode },
+  ];
+}
+
 export function drawSkew({ nodes }: Layout, prng: Prng): DrawnFault {
   return { start: 'clock', nodes: [prng.pick(nodes)], offsetMs: prng.pick([hourMs, -hourMs]) };
 }
@@ -54,8 +62,12 @@ export function skewsOf({ nodes }: Layout): readonly (readonly DrawnFault[])[] {
 }
 
 /** One of the ways in which a node misses updates while all others can serve. It has no faults if the conditions allow none. */
-export function drawAbsence({ faults = [] }: Conditions, { nodes, proxy }: Layout, prng: Prng): Absence {
-  const mode = prng.pick(['drop', 'drop', 'reset', 'reset', 'hold'] as const);
+export function drawAbsence(
+  { faults = [] }: Conditions,
+  { nodes, proxy }: Layout,
+  prng: Prng,
+  mode: Mode = prng.pick(['drop', 'drop', 'reset', 'reset', 'hold']),
+): Absence {
   const allBut = (node: number): number[] => nodes.filter((other) => other !== node);
   const isolated: Absence = (node) => [isolation(node, mode)];
   const deaf: Absence = (node) => [{ start: 'partition', from: allBut(node), to: [node], mode }];
@@ -95,7 +107,6 @@ export function outagesAround(
   const minor = (...list: DrawnFault[]): Outage => ({ faults: list, isMinor: true });
   const major = (...list: DrawnFault[]): Outage => ({ faults: list, isMinor: false });
   const cut = (from: number[], to: number[]): DrawnFault => ({ start: 'partition', from, to, mode });
-  const apart = (one: number[], other: number[]): DrawnFault[] => [cut(one, other), cut(other, one)];
   const each = (start: 'pause' | 'kill', some: readonly number[]): DrawnFault[] =>
     some.map((one) => ({ start, nodes: [one] }));
 
@@ -103,10 +114,12 @@ export function outagesAround(
     partition: [
       minor(isolation(node, mode)),
       minor(isolation(node, mode)),
-      proxy === undefined ? minor(isolation(node, mode)) : minor(...apart([node], others)),
-      major(...apart([node], [peer])),
+      proxy === undefined ? minor(isolation(node, mode)) : minor(...apart([node], others, mode)),
+      major(...apart([node], [peer], mode)),
       major(...others.map((other) => isolation(other, mode))),
-      ...(proxy === undefined ? [] : [minor(...apart([node], others)), major(...apart([node], [proxy]))]),
+      ...(proxy === undefined
+        ? []
+        : [minor(...apart([node], others, mode)), major(...apart([node], [proxy], mode))]),
     ],
     'one-way': [major(cut([node], others)), major(cut(others, [node])), major(cut([peer], [node]))],
     pause: [

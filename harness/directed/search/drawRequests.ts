@@ -2,7 +2,7 @@
 import type { Prng } from '../../base/prng.ts';
 import { ordinaryDelayMs } from '../../checkers/promises/faultTimeline.ts';
 import { tickMs } from '../../checkers/promises/writeOrder.ts';
-import type { Statement } from '../../contract/statement.ts';
+import type { RequestLevel, Statement } from '../../contract/statement.ts';
 import { valueLimit, type SearchAction, type Send } from './actions.ts';
 import { isolation, type Layout } from './drawFaults.ts';
 
@@ -17,6 +17,10 @@ export const quietMs: readonly number[] = [600, 1300, 3200, 6000];
 export const timerMs = 2500;
 /** Each key is another pattern of concurrent and successive writes, and one synchronization usually carries them all. */
 const causalKeys = 6;
+
+export function atLevel(level: RequestLevel, { omits: _, ...request }: Send): Send {
+  return { ...request, level };
+}
 
 export class Clients {
   readonly keys: string[] = [];

@@ -21,6 +21,7 @@ import { LateMessageEpisode } from './lateMessageEpisode.ts';
 import { MixedEpisode } from './mixedEpisode.ts';
 import { OverlaidEpisode, type Overlay } from './overlaidEpisode.ts';
 import { OverlapEpisode } from './overlapEpisode.ts';
+import { RepairEpisode } from './repairEpisode.ts';
 import { fitsSearch } from './testExcerpt.ts';
 
 const seedsPerSizedRun = 4;
@@ -39,10 +40,9 @@ export function drawRun(
   if (!applies('overlaid-faults', revision)) return [...mixedRun(statement, layout, prng)];
   const sizedRunsBefore = hasSizes ? Math.ceil((seed - 1) / seedsPerSizedRun) : 0;
   const turn = seed - sizedRunsBefore;
-  if (layout.proxy === undefined) return withinSizes(overlaidRun(statement, layout, turn, prng), statement);
-  // Many mistakes in elections need a leader that is lost just after a write. Mixed episodes aim at that, so they keep every other run.
-  if (turn % 2 === 1) return [...mixedRun(statement, layout, prng)];
-  return withinSizes(overlaidRun(statement, layout, turn / 2, prng), statement);
+  const run = smallRun(statement, layout, turn, prng);
+  if (!applies('interrupted-repairs', revision)) return run;
+  return withinSizes([new RepairEpisode('f', statement, layout, prng.fork('repair'))], statement, run);
 }
 
 /** The run for real processes, which no seed could repeat. The statement has no faults. */
@@ -57,6 +57,14 @@ function sizedRun(statement: Statement, layout: Layout, seed: number, prng: Prng
     ...(sizes.isLarge ? [] : new LateMessageEpisode('a', statement, layout, prng.fork('late')).actions()),
     ...new BacklogEpisode(sizes, statement, layout, prng.fork('backlog')).actions(),
   ];
+}
+
+/** `turn` counts the small runs. */
+function smallRun(statement: Statement, layout: Layout, turn: number, prng: Prng): readonly SearchAction[] {
+  if (layout.proxy === undefined) return withinSizes(overlaidRun(statement, layout, turn, prng), statement);
+  // Many mistakes in elections need a leader that is lost just after a write. Mixed episodes aim at that, so they keep every other run.
+  if (turn % 2 === 1) return [...mixedRun(statement, layout, prng)];
+  return withinSizes(overlaidRun(statement, layout, turn / 2, prng), statement);
 }
 
 /** `turn` counts the runs of this kind. */
@@ -87,9 +95,13 @@ function testOf(statement: Statement, turn: number): DirectedTest | undefined {
 }
 
 /** Leaves out the episodes that would exceed the stated number of updates or keys. */
-function withinSizes(episodes: readonly Episode[], { sizes }: Statement): readonly SearchAction[] {
+function withinSizes(
+  episodes: readonly Episode[],
+  { sizes }: Statement,
+  before: readonly SearchAction[] = [],
+): readonly SearchAction[] {
   const { updates: updatesMax = Infinity, keys: keysMax = Infinity } = sizes ?? {};
-  let run: readonly SearchAction[] = [];
+  let run = before;
   for (const episode of episodes) {
     const longer = [...run, ...episode.actions()];
     const keys = longer.flatMap((action) => ('send' in action && action.send !== 'read' ? [action.key] : []));

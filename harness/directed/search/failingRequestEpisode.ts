@@ -2,9 +2,8 @@
  * An episode in which a request waits for a silent node, while a write of the same key succeeds. What a program does once that request
  * fails, such as undoing it, must leave the write alone. Random outages seldom bring the two together.
  */
-import type { Send } from './actions.ts';
 import { isolation } from './drawFaults.ts';
-import { answers, tick, type Actions } from './drawRequests.ts';
+import { answers, atLevel, tick, type Actions } from './drawRequests.ts';
 import { Episode } from './episode.ts';
 
 export class FailingRequestEpisode extends Episode {
@@ -24,8 +23,4 @@ export class FailingRequestEpisode extends Episode {
     yield* [atLevel('QUORUM', clients.update(key, node)), answers];
     yield* [...clients.look([key], false), { faults: [] }];
   }
-}
-
-function atLevel(level: 'QUORUM' | 'ALL', { omits: _, ...request }: Send): Send {
-  return { ...request, level };
 }

@@ -10,6 +10,7 @@ import { Clients } from '../../../harness/directed/search/drawRequests.ts';
 import { drawOverlappingRun, drawRun } from '../../../harness/directed/search/drawRun.ts';
 import type { Strike } from '../../../harness/directed/search/faultPlan.ts';
 import { OverlaidEpisode } from '../../../harness/directed/search/overlaidEpisode.ts';
+import { RepairEpisode } from '../../../harness/directed/search/repairEpisode.ts';
 import { TestExcerpt } from '../../../harness/directed/search/testExcerpt.ts';
 import { planTest } from '../../../harness/engine/planTest.ts';
 import { loadRubric } from '../../../harness/grading/rubrics/select.ts';
@@ -68,7 +69,7 @@ for (const unit of unitNames)
     });
 
     it('change faults at messages to and from each node', () => {
-      const moments = changesIn(runsOf().flat()).flatMap(({ atMessage }) =>
+      const moments = changesIn(runsOf(3).flat()).flatMap(({ atMessage }) =>
         atMessage === undefined ? [] : [`${atMessage.node} ${atMessage.after.direction}`],
       );
       assert.equal(new Set(moments).size, 2 * nodes.length);
@@ -89,6 +90,17 @@ for (const unit of unitNames)
         }
         assert.deepEqual(new Set(episodes.map(([, failing]) => failing!.send)), new Set(['write', 'read']));
       });
+
+    it('are those of revision 3, followed by a repair that faults strike', () => {
+      const earlier = runsOf(3);
+      for (const [at, run] of runsOf().entries()) {
+        assert.deepEqual(run.slice(0, earlier[at]!.length), earlier[at]);
+        assert.equal(
+          changesIn(run.slice(earlier[at]!.length)).filter(({ atMessage }) => atMessage).length,
+          6,
+        );
+      }
+    });
 
     it('have only the faults of the statement, whatever its tests do', () => {
       const faults = changesIn(runsOf().flat()).flatMap((change) => change.faults);
@@ -114,6 +126,51 @@ describe('an episode whose delays join each other', () => {
   it('adds them up only if a cut could hold a message for as long', () => {
     assert.equal(mostDelaysAtOnce(['slow']), 1);
     assert(mostDelaysAtOnce(['slow', 'partition']) >= 3);
+  });
+});
+
+describe('an episode that strikes the repair', () => {
+  function episodesOf(conditions: Partial<Statement>): readonly (readonly SearchAction[])[] {
+    return Array.from({ length: 20 }, (_, seed) => [
+      ...new RepairEpisode('k', { ...common, ...conditions }, layout, createPrng(seed)).actions(),
+    ]);
+  }
+
+  it('lets one node return while another, which missed the same write, stays away', () => {
+    const staggered = episodesOf({ faults: ['pause'], levels: ['ONE', 'ALL'] })
+      .map((episode) =>
+        episode.slice(episode.findIndex((action) => 'faults' in action && action.faults.length === 2)),
+      )
+      .filter((rest) => rest.length > 1);
+    assert(staggered.length >= 8);
+    for (const rest of staggered) {
+      const returnAt = rest.indexOf(changesIn(rest)[1]!);
+      const writes = requestsIn(rest.slice(0, returnAt));
+      assert(writes.length > 0 && writes.every(({ level }) => level === 'ONE'));
+      assert.equal(changesIn(rest)[1]!.faults.length, 1);
+      assert.deepEqual(rest[returnAt + 1], { wait: 1000 * common.deadlines[0]! });
+    }
+  });
+
+  it('loses each early message in turn, and sends no request that would make up for it', () => {
+    for (const episode of episodesOf({ data: 'counter', faults: ['partition', 'pause'] })) {
+      const strikes = changesIn(episode).filter(({ atMessage }) => atMessage);
+      assert.equal(
+        strikes.map(({ atMessage }) => `${atMessage!.after.direction} ${atMessage!.after.count}`).join(', '),
+        'received 1, sent 1, received 2, sent 2, received 3, sent 3',
+      );
+      assert(
+        strikes.flatMap(({ faults }) => faults).every(({ mode }) => mode === 'drop' || mode === 'reset'),
+      );
+      assert.deepEqual(
+        requestsIn(episode.slice(episode.indexOf(strikes[0]!), episode.indexOf(strikes.at(-1)!))),
+        [],
+      );
+    }
+  });
+
+  it('is left out if no fault can make a node miss an update', () => {
+    assert.deepEqual(episodesOf({ faults: ['slow', 'clock'] }).flat(), []);
   });
 });
 
