@@ -37,7 +37,7 @@ export function runOf(config: RunConfig): StoredRun | undefined {
   if (test === searchName)
     return { model: name, workload: searchWorkload(registered, config), claim: noClaim, guarantee };
   const directed = directedTestNamed(test ?? '');
-  const checked = directed === undefined ? registered : withExpectations(registered, directed);
+  const checked = directed === undefined ? registered : withExpectations(registered, directed, config);
   return { model: name, workload: checked, claim: model.claim(options), guarantee };
 }
 

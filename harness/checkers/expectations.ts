@@ -79,6 +79,11 @@ export const expectations: Checker = {
   check: (history) => check(history),
 };
 
+/** Also true for a checker that takes its place. */
+export function isExpectations({ meaning, name }: Checker): boolean {
+  return name === expectations.name && meaning === expectations.meaning;
+}
+
 /** For a run whose cuts may not have separated the nodes. An operation that was not refused then leaves it unknown, for this reason. */
 export function doubtingRefusals(reason: Phrase): Checker {
   return { ...expectations, check: (history) => check(history, reason) };

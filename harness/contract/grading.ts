@@ -151,7 +151,7 @@ export interface GradedTrial extends Coded {
   readonly invariants?: readonly string[];
   /** The history passed, but the state broke this invariant. If the outcome is `held`, a later item is charged for that. */
   readonly brokenInvariant?: string;
-  /** For a search that failed. */
+  /** For a search or a unit's test that failed. */
   readonly brokenPromise?: Pick<ItemPromise, 'rule' | 'item'>;
   /** For a search that failed: the seed of that run. */
   readonly seed?: number;
@@ -159,7 +159,7 @@ export interface GradedTrial extends Coded {
   readonly crashOutput?: string;
   /** That node only reached the simulator's limit on CPU time or memory, and might have gone on. */
   readonly isAtLimit?: true;
-  /** A step failed that only prepares its directed test. This is the test that asks for such steps. */
+  /** Only in earlier gradebooks: the test that asks for a step that failed, and that only prepared this one. */
   readonly failedStepOf?: string;
   /** What was wrong in the history of a directed test. If the outcome is `held`, this item does not ask about that. */
   readonly symptoms?: readonly Symptom[];

@@ -136,6 +136,8 @@ const since = {
   'recorded-logs': 4,
   /** A small run of a search ends with faults that strike a repair (directed/search/repairEpisode.ts). */
   'interrupted-repairs': 4,
+  /** A unit's test that is given a statement records what its promises need (directed/promiseRecord.ts). */
+  'judged-unit-tests': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

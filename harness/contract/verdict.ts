@@ -1,5 +1,6 @@
 /** A checker's result, with the evidence for it. */
 import { withCoded, type Coded, type Phrase } from './messages/message.ts';
+import type { ItemPromise } from './statement.ts';
 
 export type Validity = true | false | 'unknown';
 
@@ -31,6 +32,8 @@ export interface Anomaly extends Coded {
   readonly away?: string;
   /** For a value that only Ordeal's probes wrote: their key. */
   readonly probeKey?: string;
+  /** For a broken promise: which one, and the invocation that broke it. */
+  readonly promise?: Pick<ItemPromise, 'rule' | 'item'> & { readonly op: number };
 }
 
 /** Why the transaction invoked at `from` must precede the one invoked at `to`. */

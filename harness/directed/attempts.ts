@@ -11,6 +11,7 @@ import type { SituationCause } from '../contract/faultEvent.ts';
 import { distinct, type Phrase } from '../contract/messages/index.ts';
 import { stretchOf, type Pace } from '../contract/pace.ts';
 import type { BreakpointReport } from '../contract/runtime.ts';
+import type { Statement } from '../contract/statement.ts';
 import type { Invocation } from '../generator/generator.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { DirectedRun, Director, Next } from '../run/director.ts';
@@ -18,6 +19,7 @@ import { looksAgain, faultsIn, type DirectedTest } from './directedTest.ts';
 import { LateReads } from './lateReads.ts';
 import { surveyLeader, type Probe } from './leaderSurvey.ts';
 import { Patience } from './patience.ts';
+import { PromiseRecord } from './promiseRecord.ts';
 import { Script, type ScriptOptions } from './script.ts';
 import { FinalLook } from './secondLook.ts';
 import { aimOf, Situation, type Aim, type AttemptEnd } from './situation.ts';
@@ -35,6 +37,8 @@ export interface AttemptsOptions extends Pick<
   readonly probe: Probe | undefined;
   /** Whether preparatory, closing and final reads wait for the last write to appear. */
   readonly waitsForWrites: boolean;
+  /** Present if its promises judge the test. */
+  readonly statement?: Statement | undefined;
 }
 
 /** A program has already accepted a write, so one that reports its leader does so within this time. */
@@ -54,6 +58,7 @@ export class Attempts implements Director {
   private readonly options: AttemptsOptions;
   private readonly aim: Aim;
   private readonly lateReads: LateReads | null;
+  private readonly record: PromiseRecord | undefined;
   private readonly waits: Waits = this.playAll();
   private readonly notes = new Set<Phrase>();
   private readonly ends: AttemptEnd[] = [];
@@ -74,6 +79,8 @@ export class Attempts implements Director {
     const seeksLeader = options.leadership === 'observed' && test.isLeaderGiven !== true;
     this.aim = seeksLeader ? aimOf(test, options.hasFixedLeader) : 'nobody';
     this.lateReads = options.waitsForWrites ? new LateReads(stretchOf(options.pace)) : null;
+    const { statement, modelOptions = {}, conditions } = options;
+    this.record = statement && new PromiseRecord(run, modelOptions, conditions.includes('virtual-time'));
   }
 
   get warnings(): readonly Phrase[] {
@@ -81,7 +88,9 @@ export class Attempts implements Director {
   }
 
   dispatch(): Next {
-    return this.waits.next().value ?? 'done';
+    const next = this.waits.next().value ?? 'done';
+    this.record?.flush();
+    return next;
   }
 
   observe(op: Op): void {
@@ -90,11 +99,13 @@ export class Attempts implements Director {
 
   onResponse(response: NodeResponse): void {
     this.script?.onResponse(response);
+    this.record?.onResponse(response);
   }
 
   amend(invocation: Op, completion: Completion, nowNs: number): Completion {
     const amended = this.script?.amend(invocation, completion, nowNs) ?? completion;
     this.finalLook?.observe(invocation, amended);
+    this.record?.onCompletion(invocation, completion, amended);
     return amended;
   }
 
@@ -108,6 +119,7 @@ export class Attempts implements Director {
 
   onEnd(isInterrupted: boolean): void {
     const { clients, port, settling } = this.run;
+    this.record?.onEnding();
     // Reads that wait for convergence ask every node anyway.
     if (this.lateReads !== null && this.test.workload === 'register' && settling === undefined)
       this.finalLook = new FinalLook(this.lateReads);
@@ -143,8 +155,9 @@ export class Attempts implements Director {
   }
 
   private newPatience(): Patience {
-    const { leadership, pace } = this.options;
-    return new Patience({ hasLeader: leadership !== 'none', pace, settling: this.run.settling });
+    const { leadership, pace, statement } = this.options;
+    const retriesMs = statement && 1000 * statement.patience;
+    return new Patience({ hasLeader: leadership !== 'none', pace, settling: this.run.settling, retriesMs });
   }
 
   private *playAll(): Waits {
@@ -196,7 +209,9 @@ export class Attempts implements Director {
       ...this.options,
       patience: this.newPatience(),
       looksAgain: looksAgain(this.test),
-      endsWhenUnmet: test.level === 'none',
+      endsWhenUnmet: test.level === 'none' || this.record !== undefined,
+      record: this.record,
+      reliesOn: test.reliesOn,
       candidate,
       keySuffix: ends.length === 0 ? '' : `-try${ends.length + 1}`,
       lateReads,

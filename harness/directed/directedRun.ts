@@ -1,8 +1,11 @@
 /** Sets up a run that is driven by a directed test, and selects its checks. */
 import type { Claim } from '../contract/claim.ts';
-import { testsReferenceModel } from '../contract/config.ts';
+import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
 import { applies } from '../contract/revisions.ts';
 import { expectations } from '../checkers/expectations.ts';
+import { clusterOf } from '../checkers/promises/facts.ts';
+import { testJudge } from '../checkers/promises/testJudge.ts';
+import type { Statement } from '../contract/statement.ts';
 import { isLeaderless } from '../contract/systemDescription.ts';
 import type { Workload } from '../generator/workload.ts';
 import { passesQuorumSizes } from '../contract/submission.ts';
@@ -23,12 +26,26 @@ import { Attempts } from './attempts.ts';
  * Adds the test's per-operation expectations to a workload's checks. At level `none`, no consistency level is
  * checked.
  */
-export function withExpectations(workload: Workload, test: Pick<DirectedTest, 'level' | 'steps'>): Workload {
-  const always = [...workload.always, expectations];
+export function withExpectations(
+  workload: Workload,
+  test: Pick<DirectedTest, 'level' | 'steps' | 'reliesOn'>,
+  config?: RunConfig,
+): Workload {
+  const statement = config && statementFor(test, config);
+  const judge = statement === undefined ? expectations : testJudge(test, statement, clusterOf(config!));
+  const always = [...workload.always, judge];
   if (test.level !== 'none') return { ...workload, always };
   // A test with a bound leaves errors in the other direction to another test.
   const hasBound = stepsIn(test).some((step) => 'ask' in step && step.bound !== undefined);
   return { ...workload, always, checker: () => null, ...(hasBound && { entails: {} }) };
+}
+
+/** The statement whose promises judge a unit's test, if the run has one. */
+function statementFor(
+  { reliesOn }: Pick<DirectedTest, 'reliesOn'>,
+  config: RunConfig,
+): Statement | undefined {
+  return reliesOn && config.submission?.manifest.statement;
 }
 
 /** A directed test puts no other load on the program, so timeouts can be generous. */
@@ -59,6 +76,9 @@ export function directedRun(test: DirectedTest, options: RunnerOptions): Runner 
     withinMs: speedLimitMsOf(test, options),
     conditions: conditionsOf(options),
     modelOptions: options.config.options,
+    statement: applies('judged-unit-tests', options.revision)
+      ? statementFor(test, options.config)
+      : undefined,
   } as const;
   const played = withoutNeedlessRestart(test, options);
   return new Runner({

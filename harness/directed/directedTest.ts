@@ -9,6 +9,7 @@
 import type { Guarantee } from '../contract/guarantee.ts';
 import type { Message } from '../contract/messages/index.ts';
 import type { OptionValues } from '../contract/system.ts';
+import type { RuleName } from '../contract/statement.ts';
 import type { Symptom } from '../contract/symptom.ts';
 import type { Json } from '../base/json.ts';
 import type { Boundary } from '../contract/breakpoint.ts';
@@ -25,10 +26,10 @@ export interface DirectedTest {
   /** The symptom that is the bug itself. A rubric's item with this test pays for it, in whichever test it is seen. */
   readonly owns?: Symptom;
   /**
-   * The tests that ask for what this one only needs as preparation: that `updates` are served, and their `delivery` to other nodes.
-   * If such a step fails, a rubric's item with that test pays.
+   * Only a unit's test has this: the rules that it needs, but that are not its subject. If a promise with such a rule explains why a step has
+   * failed, the item that made the promise pays (checkers/promises/testJudge.ts).
    */
-  readonly reliesOn?: { readonly updates?: string; readonly delivery?: string };
+  readonly reliesOn?: readonly RuleName[];
   /** The models that get the test by default. By name, it runs on any program that has its operations. */
   readonly models: readonly string[];
   /** The minimum number of nodes. Default: `nodesMinDefault`. */

@@ -69,7 +69,11 @@ export const unitTests: readonly DirectedTest[] = [
   ...gCounterTests,
   ...readWriteQuorumTests,
   ...[...storageNodeTests, ...electionUnitTests].map(withFirstStep),
-];
+].map((test) => ({ reliesOn: [], ...test }));
+
+export function isUnitTest(name: string | undefined): boolean {
+  return unitTests.some((test) => test.name === name);
+}
 
 export const namedTests: readonly DirectedTest[] = [
   ...directedTests,

@@ -31,6 +31,8 @@ export interface PatienceOptions {
   /** Undefined if unknown. */
   readonly pace: Pace | undefined;
   readonly settling: ConvergenceTiming | undefined;
+  /** A request is retried at least this long, so that its failure can break a promise. */
+  readonly retriesMs?: number | undefined;
 }
 
 export class Patience {
@@ -95,7 +97,8 @@ export class Patience {
   }
 
   private get ordinaryMs(): number {
-    return this.options.hasLeader ? failoverTimeoutMs : leaderlessTimeoutMs;
+    const { hasLeader, retriesMs = 0 } = this.options;
+    return Math.max(retriesMs, hasLeader ? failoverTimeoutMs : leaderlessTimeoutMs);
   }
 
   private get exchangeMs(): number {

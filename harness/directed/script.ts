@@ -24,14 +24,16 @@ import { Interruption } from './interruption.ts';
 import type { LateReads } from './lateReads.ts';
 import { DuplicateRequest } from './duplicateRequest.ts';
 import { ReturnedClocks } from './returnedClocks.ts';
-import { secondLook } from './secondLook.ts';
+import { closingLook, secondLook } from './secondLook.ts';
 import type { Situation } from './situation.ts';
 import { SweepRounds } from './sweepRounds.ts';
 import { stepsOfTurns } from './turns.ts';
 import type { Patience } from './patience.ts';
+import type { PromiseRecord } from './promiseRecord.ts';
 import type {
   AnyOf,
   Call,
+  DirectedTest,
   OperationStep,
   RunCondition,
   Group,
@@ -68,6 +70,9 @@ export interface ScriptOptions {
   readonly conditions: readonly RunCondition[];
   /** They give a request its consistency level. */
   readonly modelOptions?: RunConfig['options'];
+  /** Present if promises judge the test. */
+  readonly record?: PromiseRecord | undefined;
+  readonly reliesOn?: DirectedTest['reliesOn'];
   readonly warn: (warning: Phrase) => void;
 }
 
@@ -146,7 +151,9 @@ export class Script {
   handle(op: Op): void {
     if (op.process === 'nemesis') return;
     this.options.lateReads?.handle(op);
-    this.operation?.handle(op);
+    const { operation } = this;
+    operation?.handle(op);
+    if (op.type === 'invoke' && operation !== null) this.options.record?.onInvocation(op, operation.step);
   }
 
   onResponse(response: NodeResponse): void {
@@ -264,8 +271,11 @@ export class Script {
 
   /** Skips a fault if the cluster is too small to have any of its target nodes. */
   private changeFault(step: Start | Stop): void {
-    if ('stop' in step) this.changedNs = null;
-    if ('stop' in step) return this.run.faults.stop(step.stop, step.isFirst, step.as);
+    if ('stop' in step) {
+      this.changedNs = null;
+      this.options.record?.onEnding();
+      return this.run.faults.stop(step.stop, step.isFirst, step.as);
+    }
     const params = this.paramsOf(step);
     if (Object.values(params).some((value) => Array.isArray(value) && value.length === 0)) return;
     this.isTentative = false;
@@ -348,8 +358,21 @@ export class Script {
     }
     const isVoid = !isMet && this.options.situation.onUnmet(expected, operation);
     if (!isVoid) run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
-    const hasFailed = !isMet || operation.hasWrongResult;
+    const isJudged = this.options.record !== undefined;
+    // Promises explain only the step that ends a test, so a repair without a deadline ends it too.
+    const isUnrepaired = isJudged && expected.outcome === 'repair' && !operation.hasAwaitedResult;
+    const hasFailed = !isMet || operation.hasWrongResult || isUnrepaired;
     if (isVoid || (hasFailed && this.options.endsWhenUnmet)) this.skipRest();
+    if (hasFailed && isJudged) this.lookForCause(operation);
+  }
+
+  private lookForCause(failed: RetryingOperation): void {
+    const { members, entrances } = this.run;
+    const { reliesOn = [], hasFixedLeader } = this.options;
+    const direct = hasFixedLeader ? 'log' : 'read';
+    const access = members.includes(entrances[0]!) ? direct : 'proxy';
+    const nodes = members.map((_, index) => index + 1);
+    this.playNext(closingLook(failed, reliesOn, access, nodes));
   }
 
   private skipRest(): void {

@@ -4,9 +4,10 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Op } from '../contract/event.ts';
+import type { RuleName } from '../contract/statement.ts';
 import type { Invocation } from '../generator/generator.ts';
 import type { Completion } from '../generator/interpreter.ts';
-import type { OperationStep } from './directedTest.ts';
+import type { OperationStep, Step } from './directedTest.ts';
 import type { LateReads } from './lateReads.ts';
 import type { RetryingOperation } from './retryingOperation.ts';
 
@@ -25,6 +26,33 @@ export function secondLook(
     { ask: 'write', key: `after-${invocation.index}`, value: 1, ...onceAt(invocation.node!) },
     ...nodes.map((node) => ({ ask: 'read', key: step.key ?? 'x', ...onceAt(node) })),
   ];
+}
+
+/** How a client can see the copy of one node. Only the log of a storage node shows all that it has. */
+export type CopyAccess = 'read' | 'log' | 'proxy';
+
+/**
+ * The steps after a read has ended a test, for the promises that the test relies on. A read that was not served is retried without
+ * long pauses. After a wrong value, the other copies tell a write that did not arrive from one that was lost or undone.
+ */
+export function closingLook(
+  { step, isRead, success }: RetryingOperation,
+  reliesOn: readonly RuleName[],
+  access: CopyAccess,
+  nodes: readonly number[],
+): readonly Step[] {
+  if (!isRead || reliesOn.length === 0) return [];
+  const read = { ask: 'read', key: step.key ?? 'x' } as const;
+  const retried = { ...read, at: step.at, otherwise: [] };
+  if (success === undefined) return step.expect === 'repair' ? [retried] : [];
+  if (!reliesOn.includes('delivered') && !reliesOn.includes('own-writes')) return [];
+  if (access !== 'proxy')
+    return [{ ...read, at: 'each', expect: 'anything', ...(access === 'log' && { isOfLog: true }) }];
+  return nodes.flatMap((node): readonly Step[] => [
+    { start: 'partition', nodes: nodes.filter((other) => other !== node), mode: 'reset', as: 'look' },
+    retried,
+    { stop: 'partition', as: 'look' },
+  ]);
 }
 
 /** The same for the final reads, which ask only one node for each key. */

@@ -6,13 +6,14 @@ import { choose } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { nodesMinDefault } from '../directed/directedTest.ts';
-import { namedTests, withExpectations, faultsIn, type DirectedTest } from '../directed/index.ts';
+import { isUnitTest, namedTests, withExpectations, faultsIn, type DirectedTest } from '../directed/index.ts';
 import { neededOptions } from '../directed/applicable.ts';
 import { withoutSteps } from '../directed/omissions.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { flagArgs } from '../text/flags.ts';
 import { planRun, type Plan, type PlanSettings } from './plan.ts';
+import { checkedStatement } from './searchPlan.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 
 /** Far longer than any test takes, even with an attempt for each node. It only stops a test that hangs. */
@@ -55,7 +56,10 @@ export function planDirected<Model extends System>(
   const { nodes, options } = plan.config;
   if (plan.model.hasSpecialQuorums?.(options)) throw new UsageError(message('test-needs-plain-quorums'));
   if (nodes < nodesMin) throw new UsageError(message('test-needs-nodes', { name, nodesMin, nodes }));
-  return { ...plan, workload: withExpectations(plan.workload, test), ...(omittedSteps && { omittedSteps }) };
+  if (isUnitTest(name) && plan.config.submission?.manifest.statement !== undefined)
+    checkedStatement(plan.config);
+  const workload = withExpectations(plan.workload, test, plan.config);
+  return { ...plan, workload, ...(omittedSteps && { omittedSteps }) };
 }
 
 function withRequiredOptions(test: DirectedTest, settings: RunSettings, model: System): readonly string[] {

@@ -1,6 +1,5 @@
 /** `--test search`: plans a run that its seed draws from the conditions of the program's statement. */
-import { nodeId } from '../base/ids.ts';
-import type { Cluster } from '../checkers/promises/facts.ts';
+import { clusterOf } from '../checkers/promises/facts.ts';
 import { promiseChecker } from '../checkers/promises/index.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
@@ -66,7 +65,7 @@ function planActions<Model extends System>(
   const { seed = 1, set = [] } = target.settings;
   const common = { ...target.settings, seed, test: searchName, rate: 0, timeLimit };
   const { config } = planRun(target, { ...common, directed: { name: searchName, faults: [] } }, runtime);
-  const statement = { ...statementIn(config), ...(runtime === undefined && { faults: [] }) };
+  const statement = { ...checkedStatement(config), ...(runtime === undefined && { faults: [] }) };
   const { data, overlap = 1, faults = [] } = statement;
   // The command that repeats a real run has no seed.
   const drawn = optionsFor(runtime === undefined ? 0 : seed, statement, config);
@@ -108,11 +107,12 @@ function planActions<Model extends System>(
 
 /** The workload with the promises as its only check. */
 export function searchWorkload(workload: Workload, config: RunConfig): Workload {
-  const promises = promiseChecker(statementIn(config), clusterOf(config));
+  const promises = promiseChecker(checkedStatement(config), clusterOf(config));
   return { ...workload, always: [promises], checker: () => null, entails: {} };
 }
 
-function statementIn({ submission }: RunConfig): Statement {
+/** Throws UsageError. */
+export function checkedStatement({ submission }: RunConfig): Statement {
   const statement = submission?.manifest.statement;
   if (statement === undefined) throw new UsageError(message('promise.no-statement'));
   const problems = schemaProblems('statement', statement);
@@ -125,8 +125,4 @@ function optionsFor(seed: number, { options = [{}] }: Statement, { submission }:
   const drawn = options[seed % options.length]!;
   const { r: _, w: __, ...others } = drawn;
   return passesQuorumSizes(submission!.manifest) ? drawn : others;
-}
-
-function clusterOf({ nodes, options }: RunConfig): Cluster {
-  return { members: Array.from({ length: nodes }, (_, at) => nodeId(at + 1)), options };
 }

@@ -31,6 +31,7 @@ import { atPace, paceFrom, paceTrialOf } from './trials/pacing.ts';
 import { needsPace, trialsOf } from './trials/plan.ts';
 import { planItem, type ItemPlan } from './trials/planItem.ts';
 import { searchTrialOf, statementFor, withStatement } from './trials/searchTrial.ts';
+import { statementOfTest } from './trials/testStatement.ts';
 import { combineOptions } from './trials/trialOptions.ts';
 import { isFunction } from './rubrics/functions.ts';
 
@@ -124,7 +125,9 @@ function testsIn(rubric: Rubric, plans: readonly ItemPlan[], pace: Pace | undefi
   for (const plan of plans) {
     for (const trial of trialsOf(rubric, plan.item)) {
       const { program } = atPace({ ...plan, identity: [] }, isFunction(trial.name) ? undefined : pace);
-      const { test, seed, ...options } = combineOptions(program, trial.simulated);
+      const statement = statementOfTest(rubric, plan.item, trial.name);
+      const judged = statement === undefined ? program : withStatement(program, statement);
+      const { test, seed, ...options } = combineOptions(judged, trial.simulated);
       const key = JSON.stringify([test, options]);
       if (test === undefined || tests.has(key)) continue;
       const isRepeated = [...tests.values()].some((other) => other.test === test);

@@ -2,7 +2,7 @@
 import { workloads } from '../../workloads/index.ts';
 import type { Claim } from '../contract/claim.ts';
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
-import { expectations } from '../checkers/expectations.ts';
+import { isExpectations } from '../checkers/expectations.ts';
 import { forSingleCopy } from '../checkers/objects/index.ts';
 import { message, phrase, type Phrase } from '../contract/messages/index.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
@@ -43,7 +43,7 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
       requested === null &&
       workload.custom === undefined &&
       !workload.isTestFunction &&
-      !workload.always.includes(expectations) && { nothing: message('nothing-claimed') }),
+      !workload.always.some(isExpectations) && { nothing: message('nothing-claimed') }),
   };
 }
 
@@ -51,7 +51,7 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
 function whyNot({ name, checker, always }: CheckedWorkload, wanted: Guarantee): Phrase {
   const others = workloads.filter((other) => other.checker(wanted) !== null).map((other) => other.name);
   const checkable = guarantees.filter((level) => checker(level) !== null);
-  if (checkable.length === 0 && always.includes(expectations)) return message('test-checks-no-guarantee');
+  if (checkable.length === 0 && always.some(isExpectations)) return message('test-checks-no-guarantee');
   const elsewhere = others.length > 0 ? message('choose-workload', { workloads: others.join(', ') }) : '';
   const here = checkable.length > 0 ? message('choose-guarantee', { checkable: checkable.join(', ') }) : '';
   return message('workload-lacks-checker', { name, instead: phrase`${elsewhere}${here}` });

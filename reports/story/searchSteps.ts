@@ -46,7 +46,7 @@ function searchRows(
   language: Language,
 ): readonly Row[] {
   const { steps, omitted } = stepsBehind(history, anomaly);
-  const culprit = brokenPromiseIn(history)?.op;
+  const culprit = (anomaly.promise ?? brokenPromiseIn(history))?.op;
   const seconds = new Intl.NumberFormat(language, { minimumFractionDigits: 3, useGrouping: false });
   const rows = steps.map(({ atMs, index, text }): [Phrase, Phrase] => [
     `${seconds.format(atMs / 1000)} s${index === culprit ? ' ✗' : ''}`,

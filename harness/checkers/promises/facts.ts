@@ -1,8 +1,10 @@
 /** What the rules know about a run, and what a rule is. */
+import { nodeId } from '../../base/ids.ts';
+import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
-import type { Conditions, StatedPromise } from '../../contract/statement.ts';
+import type { Conditions, StatedPromise, Statement } from '../../contract/statement.ts';
 import { FaultTimeline } from './faultTimeline.ts';
 import { requestsIn, searchEvents, type Request } from './record.ts';
 import { causalOrder, orderInTime, type WriteOrder } from './writeOrder.ts';
@@ -12,6 +14,10 @@ export interface Cluster {
   readonly members: readonly string[];
   /** The model's options, of which `r` and `w` matter. */
   readonly options: OptionValues;
+}
+
+export function clusterOf({ nodes, options }: RunConfig): Cluster {
+  return { members: Array.from({ length: nodes }, (_, at) => nodeId(at + 1)), options };
 }
 
 /** How a request breaks a promise. */
@@ -35,17 +41,23 @@ export class Facts {
   /** When the cluster had first accepted an update, in milliseconds. Infinity if it never has. */
   readonly servingMs: number;
   private readonly options: OptionValues;
+  private readonly patienceMs: number;
   /** By key. */
   private readonly updates = new Map<string, readonly Request[]>();
   /** By key. */
   private readonly orders = new Map<string, WriteOrder>();
 
-  constructor(history: readonly Op[], { data = 'register' }: Conditions, { members, options }: Cluster) {
+  constructor(
+    history: readonly Op[],
+    { data = 'register', patience }: Statement,
+    { members, options }: Cluster,
+  ) {
     this.requests = requestsIn(history);
     this.faults = new FaultTimeline(history, members);
     this.members = members;
     this.data = data;
     this.options = options;
+    this.patienceMs = 1000 * patience;
     const accepted = this.requests.filter(({ kind, isOk }) => kind === 'update' && isOk);
     const isFromStartUp = history.some(({ f }) => f === searchEvents.startUp);
     this.servingMs = isFromStartUp ? Math.min(...accepted.map(({ end }) => end)) : 0;
@@ -53,6 +65,11 @@ export class Facts {
 
   isAtProxy({ node }: Request): boolean {
     return !this.members.includes(node);
+  }
+
+  /** False if the client of a directed test gave up sooner than the statement allows. */
+  hasFailed({ isOk, operation, start, end }: Request): boolean {
+    return !isOk && (operation.completion?.error !== 'timeout' || Math.ceil(end - start) >= this.patienceMs);
   }
 
   /** How many nodes it needs, by its level and the quorum sizes. */

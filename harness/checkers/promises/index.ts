@@ -27,9 +27,13 @@ import {
   written,
 } from './valueRules.ts';
 
+/** No promise about values holds once a directed test has erased a node's data. */
 function onSuccessful(kind: Request['kind'], rule: Rule): Rule {
-  return (request, promise, facts) =>
-    request.kind === kind && request.isOk ? rule(request, promise, facts) : undefined;
+  return (request, promise, facts) => {
+    if (request.kind !== kind || !request.isOk) return undefined;
+    const isErased = facts.faults.during({ start: 0, end: request.end }).some(({ mode }) => mode === 'erase');
+    return isErased ? undefined : rule(request, promise, facts);
+  };
 }
 
 /** A cause comes before its effects: a write that should have been refused is also not stored, and then not read. */
@@ -55,18 +59,20 @@ export interface BrokenPromise extends Breach {
   readonly request: Request;
 }
 
-/** The first by the order of the rules, and then by that of the promises. */
+/** The first by the order of the rules, and then by that of the promises. Only requests from `fromIndex` on are judged. */
 export function firstBroken(
   history: readonly Op[],
   statement: Statement,
   cluster: Cluster,
+  fromIndex = 0,
 ): BrokenPromise | undefined {
   const facts = new Facts(history, statement, cluster);
+  const judged = facts.requests.filter(({ operation }) => operation.invocation.index >= fromIndex);
   const promises = Object.keys(rules).flatMap((name) =>
     statement.promises.filter(({ rule }) => rule === name),
   );
   for (const promise of promises)
-    for (const request of facts.requests.filter((each) => isAbout(promise, each))) {
+    for (const request of judged.filter((each) => isAbout(promise, each))) {
       const breach = rules[promise.rule](request, promise, facts);
       if (breach !== undefined && isInForce(promise, breach.atMs ?? request.end, facts))
         return { ...breach, promise, request };
@@ -98,11 +104,12 @@ export function promiseChecker(statement: Statement, cluster: Cluster): Checker 
   };
 }
 
-function anomalyOf({ request, what, others = [] }: BrokenPromise): Anomaly {
+export function anomalyOf({ promise: { rule, item }, request, what, others = [] }: BrokenPromise): Anomaly {
   const ops = new Set([request, ...others].flatMap(({ operation }) => indicesOf(operation)));
   return withCoded({
     kind: brokenPromiseKind,
     key: request.key,
+    promise: { rule, item, op: request.operation.invocation.index },
     ops: [...ops].sort((a, b) => a - b),
     explanation: message('promise.broken', { request: requestPhrase(request), what }),
   });

@@ -18,7 +18,7 @@ export const answered: Rule = (request, { seconds = Infinity }, { faults }) => {
 
 /** `seconds` is the time that a program has to notice that a peer is back. */
 export const served: Rule = (request, { nodes, seconds = 0 }, facts) => {
-  if (request.isOk) return undefined;
+  if (!facts.hasFailed(request)) return undefined;
   // A write may first ask a read quorum for the newest timestamp.
   const needed = nodes ?? Math.max(facts.quorumOf(request), facts.quorumOf({ ...request, kind: 'read' }));
   const since = facts.isAtProxy(request) ? lastSuccessBefore(request, facts) : request;
@@ -37,7 +37,7 @@ function lastSuccessBefore(request: Request, { requests }: Facts): Request | und
 }
 
 export const recovers: Rule = (request, { nodes, seconds = Infinity }, facts) => {
-  if (request.isOk) return undefined;
+  if (!facts.hasFailed(request)) return undefined;
   const first = failuresUpTo(request, facts).find(({ start }) => start <= request.start - 1000 * seconds);
   if (first === undefined) return undefined;
   const group = undisturbedGroup(request.node, { start: first.start, end: request.end }, facts);

@@ -1,4 +1,4 @@
-/** What a search records in the history beyond operations and faults, and the requests as its rules see them. */
+/** What a search or a unit's test records in the history beyond operations and faults, and the requests as its rules see them. */
 import { fieldsOf, type Json } from '../../base/json.ts';
 import { operationsOf, type Op, type Operation } from '../../contract/event.ts';
 import type { ItemPromise, RequestLevel } from '../../contract/statement.ts';
@@ -11,6 +11,8 @@ export const searchEvents = {
   ending: 'faults-ending',
   /** The run has started without waiting for the cluster to accept a write. */
   startUp: 'from-start-up',
+  /** A directed test has begun that promises can judge. `isVirtual` says whether it is simulated. */
+  judged: 'promises-apply',
   /** A `SearchStop`. */
   stopped: 'promise-broken',
 } as const;
@@ -28,6 +30,8 @@ export interface RequestDetails {
   readonly clock?: Json;
   /** At the end of a read: the log files that had changed since they were last recorded. */
   readonly logs?: Logs;
+  /** The result of a read that a directed test has recorded as failed, because it came too early. */
+  readonly returned?: Json;
 }
 
 /** By node, the writes in its log file, as the indexes of their invocations. */
@@ -62,14 +66,16 @@ export function requestsIn(history: readonly Op[]): readonly Request[] {
   return operationsOf(history).map((operation) => {
     const { invocation, completion } = operation;
     const isRead = invocation.f === 'read';
+    const { returned, ...recorded } = details.get(invocation.index) ?? {};
+    const result = returned === undefined ? (completion?.value ?? null) : returned;
     return {
-      ...details.get(invocation.index),
+      ...recorded,
       operation,
       kind: isRead ? 'read' : 'update',
       node: invocation.node ?? '',
       key: invocation.key ?? '',
-      value: isRead ? (completion?.value ?? null) : invocation.value,
-      isOk: completion?.type === 'ok',
+      value: isRead ? result : invocation.value,
+      isOk: completion?.type === 'ok' || returned !== undefined,
       start: invocation.timeNs / 1e6,
       end: (completion?.timeNs ?? Infinity) / 1e6,
     };

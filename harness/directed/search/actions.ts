@@ -14,7 +14,7 @@ export type SearchAction = (Send | Series | SetFaults | Pause) & {
 };
 
 /** Sends a request, and goes on without its response. It is skipped if its node is down or frozen. */
-export interface Send extends Omit<RequestDetails, 'clock' | 'logs'> {
+export interface Send extends Omit<RequestDetails, 'clock' | 'logs' | 'returned'> {
   readonly send: 'read' | 'write' | 'add';
   readonly key: string;
   readonly value?: number;

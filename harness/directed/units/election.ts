@@ -1,15 +1,19 @@
 /**
  * The tests of the unit `election`: three nodes behind a proxy, each of which serves reads from its own copy. Each test needs
- * only its own requirement. So one that is not about failover ends early, and passes, if no leader is found.
+ * only its own requirement. So one that is not about failover ends early if no leader is found, which breaks only the promise of recovery.
  */
 import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, OperationStep, Step } from '../directedTest.ts';
 import { heal, isolate, rejoin, separate } from '../tests/raftSteps.ts';
 import { majorityAvailable } from '../tests/singleCopy.ts';
 import { appears, cutFromPeers, rivalCampaigns, staleReader } from '../tests/staleReaders.ts';
-import { marginMs, outageSteps, type Entry, type Look } from './outages.ts';
+import { marginMs, outageSteps, service, type Entry, type Look } from './outages.ts';
 
-const needingFailover = { ...staleReader, isLeaderGiven: true } as const satisfies Partial<DirectedTest>;
+const needingFailover = {
+  ...staleReader,
+  isLeaderGiven: true,
+  reliesOn: service,
+} as const satisfies Partial<DirectedTest>;
 const electedLeader = { ...needingFailover, waivesRecovery: true } as const satisfies Partial<DirectedTest>;
 
 /** The statement's deadlines. */
@@ -132,6 +136,7 @@ export const electionUnitTests: readonly DirectedTest[] = [
     ...electedLeader,
     name: 'not-replicated',
     mistake: message('mistake-not-replicated'),
+    reliesOn: [],
     steps: [
       write('y', 9),
       appears('y', 9),
@@ -157,6 +162,7 @@ export const electionUnitTests: readonly DirectedTest[] = [
     ...electedLeader,
     name: 'follower-lost',
     mistake: message('mistake-follower-lost'),
+    reliesOn: [],
     steps: [
       { wait: visibleMs },
       write('y', 9),
@@ -281,7 +287,6 @@ export const electionUnitTests: readonly DirectedTest[] = [
       { start: 'kill', nodes: [3] },
       heal,
       { stop: 'kill', isFirst: true },
-      // The program has shown that it replaces a leader, so only the conflict can keep these two from serving.
       servedWrite(28),
       appears('x', 8),
       ...copyIfServed(1, [
@@ -306,6 +311,7 @@ export const electionUnitTests: readonly DirectedTest[] = [
     ...electedLeader,
     name: 'replaced-write',
     mistake: message('mistake-replaced-write'),
+    reliesOn: ['delivered'],
     steps: [
       write('y', 9),
       appears('y', 9),
@@ -331,6 +337,7 @@ export const electionUnitTests: readonly DirectedTest[] = [
     ...needingFailover,
     name: 'old-leader-stays',
     mistake: message('mistake-old-leader-stays'),
+    reliesOn: [],
     steps: [
       ownCopyRead('another'),
       ...cutFromPeers,

@@ -4,7 +4,7 @@
  */
 import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, OperationStep, Step } from '../directedTest.ts';
-import { outageSteps, type Look } from './outages.ts';
+import { outageSteps, service, type Look } from './outages.ts';
 import {
   after,
   agreement,
@@ -147,13 +147,14 @@ export const gCounterTests: readonly DirectedTest[] = [
   {
     name: 'increments-add-up',
     mistake: message('mistake-increments-add-up'),
+    reliesOn: ['written'],
     ...withoutLevel,
     steps: sumSteps,
   },
   {
     name: 'increments-count-once',
     mistake: message('mistake-increments-count-once'),
-    reliesOn: { updates: 'increments-add-up', delivery: 'increments-arrive-in-time' },
+    reliesOn: [...service, 'delivered'],
     ...withoutLevel,
     waivesRecovery: true,
     steps: onceSteps,
@@ -161,7 +162,7 @@ export const gCounterTests: readonly DirectedTest[] = [
   {
     name: 'increments-arrive-in-time',
     mistake: message('mistake-increments-arrive-in-time'),
-    reliesOn: { updates: 'increments-add-up' },
+    reliesOn: [...service, 'own-writes', 'monotonic'],
     owns: 'diverged',
     ...withoutLevel,
     steps: [

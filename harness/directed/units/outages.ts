@@ -6,6 +6,7 @@
  * ends with an overwrite by a fresh client, which a late repair must not undo.
  */
 import { message } from '../../contract/messages/index.ts';
+import type { RuleName } from '../../contract/statement.ts';
 import type { Group, OperationStep, Start, Step } from '../directedTest.ts';
 
 /** A key, and the value that every copy of it must reach. */
@@ -38,6 +39,9 @@ export interface Outages {
   /** Steps before each outage and at its start, such as finding the leader. */
   readonly before?: readonly Step[];
 }
+
+/** The rules that make a program serve requests. A test of anything else relies on them. */
+export const service: readonly RuleName[] = ['answered', 'served', 'recovers'];
 
 /** What the statements add to each of their deadlines. */
 export const marginMs = 2000;

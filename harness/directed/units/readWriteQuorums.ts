@@ -2,7 +2,7 @@
 import { message } from '../../contract/messages/index.ts';
 import type { Call, DirectedTest, OperationStep, Start, Step, Wait } from '../directedTest.ts';
 import { majority, slow } from '../tests/singleCopy.ts';
-import { marginMs, outageSteps, readsWithin, type Entry, type Look } from './outages.ts';
+import { marginMs, outageSteps, readsWithin, service, type Entry, type Look } from './outages.ts';
 import { after, heal, holds, inTime, isolate, nodes, rejoin, unjudged } from './steps.ts';
 
 const served = { expect: 'answer', since: message('enough-nodes'), dependsOnLevel: true } as const;
@@ -228,6 +228,7 @@ const tests: readonly DirectedTest[] = [
   {
     name: 'writes-need-quorum',
     mistake: message('mistake-writes-need-quorum'),
+    reliesOn: ['served'],
     shownBy: ['not-refused', 'lost-write'],
     ...ofQuorums,
     options: majority,
@@ -252,7 +253,7 @@ const tests: readonly DirectedTest[] = [
   {
     name: 'reads-need-quorum',
     mistake: message('mistake-reads-need-quorum'),
-    reliesOn: { updates: 'serves-without-each-node' },
+    reliesOn: ['served'],
     owns: 'stale-read',
     ...ofQuorums,
     options: majority,
@@ -284,7 +285,7 @@ const tests: readonly DirectedTest[] = [
   {
     name: 'read-repairs-copies',
     mistake: message('mistake-read-repairs-copies'),
-    reliesOn: { updates: 'serves-without-each-node' },
+    reliesOn: [...service, 'fresh'],
     ...withoutLevel,
     options: { ...majority, n: 0, readRepair: 'sync' },
     steps: [3, 1].flatMap((away) => [
@@ -359,7 +360,7 @@ const tests: readonly DirectedTest[] = [
   {
     name: 'hands-off-in-time',
     mistake: message('mistake-hands-off-in-time'),
-    reliesOn: { updates: 'serves-without-each-node' },
+    reliesOn: service,
     ...withoutLevel,
     options: { ...majority, n: 0, handoff: 'on' },
     steps: handoffSteps,
@@ -372,6 +373,7 @@ export const readWriteQuorumTests: readonly DirectedTest[] = [
   {
     name: 'read-repairs-each-copy',
     mistake: message('mistake-read-repairs-each-copy'),
+    reliesOn: service,
     ...withoutLevel,
     options: { level: 'ALL', readRepair: 'sync' },
     // The node that is shown is the reader's first peer, and then its second.

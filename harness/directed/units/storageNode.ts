@@ -7,7 +7,7 @@ import { message } from '../../contract/messages/index.ts';
 import type { Call, DirectedTest, OperationStep, Step } from '../directedTest.ts';
 import { heal, isolate, rejoin } from '../tests/raftSteps.ts';
 import { majority, majorityAvailable } from '../tests/singleCopy.ts';
-import { marginMs, outageSteps, readsWithin, type Look } from './outages.ts';
+import { marginMs, outageSteps, readsWithin, service, type Look } from './outages.ts';
 
 const fixedLeader = {
   models: ['leader-follower'],
@@ -16,6 +16,7 @@ const fixedLeader = {
   level: 'none',
   readsAll: true,
   isLeaderGiven: true,
+  reliesOn: service,
 } as const satisfies Partial<DirectedTest>;
 
 /** The statement's deadlines. */
@@ -163,6 +164,7 @@ export const storageNodeTests: readonly DirectedTest[] = [
     ...fixedLeader,
     name: 'follower-away',
     mistake: message('mistake-follower-away'),
+    reliesOn: [],
     steps: [
       ...servedDuring(isolate([2], 'away'), 20),
       // A leader that replicates nothing never misses a follower, and must earn nothing by that.
@@ -214,6 +216,7 @@ export const storageNodeTests: readonly DirectedTest[] = [
     ...fixedLeader,
     name: 'behind-after-restart',
     mistake: message('mistake-behind-after-restart'),
+    reliesOn: [...service, 'own-writes', 'monotonic', 'stored'],
     steps: [
       ...outageSteps({ away: [3], writer: () => ({ at: 1 }), look: caughtUp, longMs: 1000, restarts: 'all' }),
       // No write follows these restarts. The statement sets no deadline for a follower that was down.

@@ -1,7 +1,7 @@
 /** The tests of the unit `vector-clocks`. They assume no rule for ties, and let nodes push or pull. */
 import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, OperationStep, Step } from '../directedTest.ts';
-import { outageSteps, type Entry } from './outages.ts';
+import { outageSteps, service, type Entry } from './outages.ts';
 import {
   after,
   agreement,
@@ -34,6 +34,11 @@ function arrives(at: number, key: string, value: number): readonly Step[] {
 /** A program that synchronizes only after a write does so now. Only the test of missed writes holds that against it. */
 function nudges(key: string): readonly Step[] {
   return nodes.map((node) => write(node, `${key}-${node}`, 72));
+}
+
+/** The write, and what each node shows once it has tried to synchronize. */
+function settled(step: OperationStep): readonly Step[] {
+  return [step, oneInterval, { ask: 'read', key: step.key!, at: 'each', ...unjudged }];
 }
 
 function servesAlone(node: number): readonly Step[] {
@@ -200,17 +205,35 @@ function revivals(first: number, last: number, values: readonly [number, number,
   ];
 }
 
-const withoutLevel = { models: ['eventual'], workload: 'register', level: 'none', readsAll: true } as const;
+/** Older versions arrive after later ones. The steps expect nothing, since the promises say all. */
+const lateVersions: readonly Step[] = [
+  // Node 3 gets a write only after the one that overwrote it.
+  { start: 'partition', from: [1], to: [3], mode: 'hold' },
+  ...settled({ ...write(1, 'late', 11), ...unjudged }),
+  ...settled({ ...write(2, 'late', 12), ...unjudged }),
+  heal,
+  ...settled(write(1, 'kept', 1)),
+  { ask: 'read', key: 'late', at: 'each', ...unjudged },
+  // The others keep sending node 1 their old value, and do not get its new one.
+  { start: 'partition', from: [1], to: 'others', mode: 'reset' },
+  ...settled({ ...write(1, 'kept', 2), ...unjudged }),
+  heal,
+  // Node 1 does not learn how the others versioned its value.
+  { start: 'partition', from: 'others', to: [1], mode: 'reset' },
+  ...settled({ ...write(1, 'copied', 3), ...unjudged }),
+  { ...write(1, 'copied', 4), ...unjudged },
+  heal,
+  agreement,
+  ...['late', 'kept', 'copied'].map((key): Step => ({ ask: 'read', key, at: 'each', ...unjudged })),
+];
 
-/** The tests on which the others rely. */
-const updates = 'each-serves-alone';
-const delivery = 'agrees-in-time';
+const withoutLevel = { models: ['eventual'], workload: 'register', level: 'none', readsAll: true } as const;
 
 export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'each-serves-alone',
     mistake: message('mistake-each-serves-alone'),
-    reliesOn: { delivery },
+    reliesOn: ['delivered'],
     ...withoutLevel,
     // A node that tells the others nothing has no trouble serving without them.
     steps: [write(1, 'x', 1), ...arrives(2, 'x', 1), ...nodes.flatMap(servesAlone)],
@@ -218,7 +241,7 @@ export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'agrees-in-time',
     mistake: message('mistake-agrees-in-time'),
-    reliesOn: { updates },
+    reliesOn: [...service, 'own-writes', 'monotonic'],
     owns: 'diverged',
     ...withoutLevel,
     steps: [
@@ -234,7 +257,7 @@ export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'later-write-wins',
     mistake: message('mistake-later-write-wins'),
-    reliesOn: { updates, delivery },
+    reliesOn: [...service, 'delivered'],
     ...withoutLevel,
     steps: [
       ...overwriteSteps,
@@ -244,9 +267,16 @@ export const vectorClockTests: readonly DirectedTest[] = [
     ],
   },
   {
+    name: 'older-comes-late',
+    mistake: message('mistake-older-arrives'),
+    reliesOn: service,
+    ...withoutLevel,
+    steps: lateVersions,
+  },
+  {
     name: 'conflicts-settle',
     mistake: message('mistake-conflicts-settle'),
-    reliesOn: { updates, delivery },
+    reliesOn: [...service, 'delivered'],
     models: ['eventual'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -261,7 +291,7 @@ export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'clocks-compare',
     mistake: message('mistake-clocks-compare'),
-    reliesOn: { updates, delivery },
+    reliesOn: [...service, 'delivered'],
     ...withoutLevel,
     steps: [
       ...isolateAll,

@@ -122,7 +122,7 @@ function withoutBrokenAfterLoss({ policy = 'all' }: RubricItem, own: readonly Fi
 function entryOf(finding: Finding, { isUnavailable }: Turn): GradedTrial {
   const { trial } = finding;
   if (finding.isExcused) {
-    const { why: _, advice: __, evidence: ___, ...facts } = trial;
+    const { why: _, advice: __, evidence: ___, brokenPromise: ____, ...facts } = trial;
     return { ...facts, outcome: 'held' };
   }
   if (isUnavailable && trial.isUnavailable === true && trial.outcome === 'undecided') {

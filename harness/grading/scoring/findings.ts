@@ -5,7 +5,7 @@
 import type { GradedTrial, RubricItem } from '../../contract/grading.ts';
 import type { Symptom } from '../../contract/symptom.ts';
 import { isShownBy } from '../../directed/directedTest.ts';
-import { directedTestNamed, unitTests } from '../../directed/index.ts';
+import { directedTestNamed, isUnitTest } from '../../directed/index.ts';
 import type { TrialRecord } from './paper.ts';
 
 /** A trial, and the items that it contradicts. */
@@ -25,10 +25,9 @@ export interface Finding {
  * What an item can own.
  * - `outage`: a request was not served in the trial that measures how long the program takes to recover (`isMeasurement`);
  * - `no-recovery`: the program stopped serving requests after the steps of a test;
- * - `preparation`: a step failed that the test needs, and that another test asks for;
  * - `lag`: replicas `diverged` in a test about losing writes, so the write has survived at one of them.
  */
-export type Breach = Symptom | 'invariant' | 'outage' | 'no-recovery' | 'preparation' | 'lag';
+export type Breach = Symptom | 'invariant' | 'outage' | 'no-recovery' | 'lag';
 
 /** Symptoms after which a test's own observations cannot be trusted. */
 const hiding: readonly Symptom[] = ['lost-write', 'not-refused', 'wrong-result', 'incomplete'];
@@ -40,8 +39,6 @@ export function foreignBreachesIn(finding: Finding): readonly Breach[] {
   const { outcome, brokenInvariant, isUnavailable } = trial;
   // A random run or a teacher's function answers only to its own item.
   if (test === undefined) return [];
-  if (trial.failedStepOf !== undefined && (outcome === 'violated' || outcome === 'vacuous'))
-    return ['preparation'];
   if (outcome === 'vacuous' && hasMetItem(finding) && !record.isMeasurement) return ['no-recovery'];
   if (outcome !== 'violated') return [];
   if (brokenInvariant !== undefined)
@@ -63,7 +60,7 @@ export function asksOnlyForTest(finding: Finding): boolean {
 
 /** Random runs ask for all that the program claims, and a unit's tests for all of its statement. */
 function asksForEverything({ source, record }: Finding): boolean {
-  return source.random !== undefined || unitTests.some(({ name }) => name === record.name);
+  return source.random !== undefined || isUnitTest(record.name);
 }
 
 /** Whether all that the item asks of the test has held, whatever else went wrong. */
@@ -73,8 +70,7 @@ export function hasMetItem(finding: Finding): boolean {
 
 /** Whether the failure kept the test from observing what it is about, so that its item cannot pass. */
 export function hidesAnswer(finding: Finding): boolean {
-  const { symptoms = [], failedStepOf } = finding.trial;
-  if (failedStepOf !== undefined) return true;
+  const { symptoms = [] } = finding.trial;
   return !hasMetItem(finding) && symptoms.some((symptom) => hiding.includes(symptom));
 }
 

@@ -5,7 +5,7 @@
  * - What a program lost is withheld if one of its failures may be the machine's fault. What it earned stands.
  * - Each mistake is reported once, and no violation goes unreported (reporting.ts). That changes no points.
  */
-import type { Doubt, ItemGrade, Rubric } from '../../contract/grading.ts';
+import type { Doubt, GradedTrial, ItemGrade, Rubric } from '../../contract/grading.ts';
 import { accountsOf, type Account } from './accounts.ts';
 import type { Finding } from './findings.ts';
 import { doubtIn, withheldItem } from './itemGrade.ts';
@@ -52,7 +52,7 @@ function gradeOf(
   const uncharged = findings
     .filter((finding) => finding.source === item && (isBesideItem(finding) || isUnpaid(finding)))
     .map(({ trial }) => trial)
-    .filter((trial) => !isPaidFor(trial, standings, rubric));
+    .filter((trial) => !isPaidFor(trial, standings, rubric) && !isPriced(trial, standings));
   const evidence = { trials: standing.trials, ...(uncharged.length > 0 && { uncharged }) };
 
   const doubt = doubtAbout(account, accounts, rubric);
@@ -61,6 +61,11 @@ function gradeOf(
   if (blocker !== undefined) return { ...obscuredItem(item, standing, blocker), ...evidence };
   const alone = ofProgram.map((other) => other.alone);
   return { ...withProofOfOutage(standing, alone), ...evidence };
+}
+
+/** Whether the trial has broken a promise, which is then reported under the item that made it. */
+function isPriced({ brokenPromise }: GradedTrial, standings: readonly ItemGrade[]): boolean {
+  return standings.some(({ id, status }) => id === brokenPromise?.item && status !== 'withheld');
 }
 
 /** Whether the trial has found a mistake that the item under which it ran is not about. */

@@ -11,7 +11,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
-import { directedTestNamed } from '../../directed/index.ts';
+import { directedTestNamed, isUnitTest } from '../../directed/index.ts';
 import {
   anomaliesIn,
   asksOnlyForTest,
@@ -58,6 +58,7 @@ export function findingsOf(paper: Paper, records: readonly TrialRecord[]): reado
 
 /** The owners of a trial's breaches. If one breach stays with the source, so does the whole trial. */
 function attributionOf(finding: Finding, rubric: Rubric, findings: readonly Finding[]): Attribution {
+  if (finding.trial.brokenPromise !== undefined) return { owners: [], isExcused: isLeftToPrices(finding) };
   const breaches = foreignBreachesIn(finding);
   const owners = new Set<RubricItem>();
   for (const breach of breaches) {
@@ -67,6 +68,12 @@ function attributionOf(finding: Finding, rubric: Rubric, findings: readonly Find
     else if (staysWithoutOwner(breach, finding, rubric)) return staysWithSource;
   }
   return { owners: [...owners], isExcused: breaches.length > 0 && !hidesAnswer(finding) };
+}
+
+/** A promise that breaks in a unit's test has its price (prices.ts). Only a failed step of the item that made it costs that item all. */
+function isLeftToPrices({ source, trial }: Finding): boolean {
+  const { brokenPromise, meetsOwnChecks, symptoms = [] } = trial;
+  return meetsOwnChecks === true && (brokenPromise?.item !== source.id || symptoms.length === 0);
 }
 
 function ownerOf(
@@ -86,8 +93,6 @@ function claimantsOf(
   findings: readonly Finding[],
 ): readonly RubricItem[] {
   const { items } = rubric;
-  if (breach === 'preparation')
-    return items.filter(({ tests }) => tests?.includes(finding.trial.failedStepOf!));
   if (breach === 'outage') return items.filter((item) => hasPassedWith(failoverTest, item, findings));
   const catchAlls = catchAllsAfter(finding.source, rubric);
   if (breach === 'invariant' || breach === 'no-recovery') return catchAlls;
@@ -174,12 +179,15 @@ export function mayProveOwnership(item: RubricItem, test: string, findings: read
 /** Whether a violation in this test of `source` could cost `item`, although the item's own trials hold. */
 export function mayCharge(test: string, source: RubricItem, item: RubricItem, rubric: Rubric): boolean {
   const directed = directedTestNamed(test);
+  if (directed === undefined || item === source) return false;
+  // The loss of the source lowers the price of a promise.
+  const mayHavePrice = item.points > source.points || source.excuses !== undefined;
+  if (isUnitTest(test) && item.program === source.program && mayHavePrice) return true;
   // Any breach but an outage would do in place of `invariant`.
-  if (directed === undefined || item === source || !canPay(item, source, 'invariant')) return false;
+  if (!canPay(item, source, 'invariant')) return false;
   if (catchAllsAfter(source, rubric).includes(item)) return true;
-  const preparations: readonly string[] = Object.values(directed.reliesOn ?? {});
   return (item.tests ?? []).some((name) => {
     const symptom = directedTestNamed(name)?.owns;
-    return preparations.includes(name) || (symptom !== undefined && !causesOfAmbiguous.has(symptom));
+    return symptom !== undefined && !causesOfAmbiguous.has(symptom);
   });
 }

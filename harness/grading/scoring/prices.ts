@@ -1,5 +1,5 @@
 /**
- * What it costs to break a promise, which is a rule of the statement that generated runs check for an item.
+ * What it costs to break a promise, which is a rule of the statement that generated runs and a unit's tests check for an item.
  *
  * The price is what the item has earned, less the points lost in other items that may show the same mistake (`excuses`). If an item
  * of 20 points is excused by a lost one of 8, its promise costs 12 more. A further loss thus lowers a price by no more than itself,
@@ -16,7 +16,7 @@ export type Grades = ReadonlyMap<RubricItem, ItemGrade>;
 export interface PricedPromise extends PromiseId {
   /** The points that its item loses if it is the one that is charged. */
   readonly price: number;
-  /** The search that broke it, or that ended without breaking any. Undefined while there is none. */
+  /** The test or search that broke it, or the search that ended without breaking any. Undefined while there is none. */
   readonly trial: GradedTrial | undefined;
   /** Whether the run that broke it has been given to the shrinker. */
   readonly isShrunk: boolean;
@@ -25,15 +25,29 @@ export interface PricedPromise extends PromiseId {
 /** The promises of the items that have passed, or have earned a part of their points. */
 export function pricedPromises(grades: Grades, records: readonly TrialRecord[]): readonly PricedPromise[] {
   const promises: PricedPromise[] = [];
+  const tests = testsWithBrokenPromise(records);
   for (const [item, { status, points }] of grades) {
     if (status !== 'passed' && points === 0) continue;
-    for (const rule of new Set(item.promises?.map((promise) => promise.rule))) {
+    // A rubric without promises has those of its tests' unit.
+    const broken = tests.filter(({ brokenPromise }) => brokenPromise!.item === item.id);
+    const stated = item.promises ?? broken.map(({ brokenPromise }) => brokenPromise!);
+    for (const rule of new Set(stated.map((promise) => promise.rule))) {
       const id = { item: item.id, rule };
       const price = Math.max(0, inHundredths(points - pointsPaidFor(id, grades)));
-      promises.push({ ...id, price, ...resultOf(id, records) });
+      const trial = broken.find(({ brokenPromise }) => brokenPromise!.rule === rule);
+      promises.push({ ...id, price, ...(trial ? { trial, isShrunk: true } : resultOf(id, records)) });
     }
   }
   return promises;
+}
+
+/** In an order that does not depend on that of the records. */
+function testsWithBrokenPromise(records: readonly TrialRecord[]): readonly GradedTrial[] {
+  return records
+    .filter(({ search }) => search === undefined)
+    .toSorted((one, other) => (`${one.name} ${one.item}` < `${other.name} ${other.item}` ? -1 : 1))
+    .map(({ runs }) => runs.at(-1)!)
+    .filter(({ outcome, brokenPromise }) => outcome === 'violated' && brokenPromise !== undefined);
 }
 
 /** The points lost in the items that excuse the promise. Blocked ones count too, or a failed prerequisite could change the price. */

@@ -99,7 +99,7 @@ function blockerOf(grade: ItemGrade, grades: readonly ItemGrade[]): ItemGrade | 
   const findIn = (others: readonly ItemGrade[]): ItemGrade | undefined =>
     wasPrevented(grade)
       ? (others.find(provesUnavailable) ?? others.find(wasPrevented))
-      : (others.find((other) => explains(other, grade)) ??
+      : (others.find((other) => other !== grade && explains(other, grade)) ??
         (wasInterrupted(grade) ? others.find(provesUnavailable) : undefined));
   // A student cannot look up an item that is not visible, and must not learn its title.
   const blocker = findIn(grades.filter(({ visibility }) => visibility === 'visible'));
@@ -141,7 +141,11 @@ function proves({ status, trials }: ItemGrade, symptom: Symptom): boolean {
   return status === 'failed' && trials.some((trial) => isProofOf(symptom, trial));
 }
 
-function wasChargedTo({ trials }: ItemGrade, { name, isCharged }: GradedTrial): boolean {
+function wasChargedTo(
+  { id, status, trials }: ItemGrade,
+  { name, isCharged, brokenPromise }: GradedTrial,
+): boolean {
+  if (brokenPromise?.item === id) return status === 'failed';
   return isCharged !== true && trials.some((charge) => charge.isCharged === true && charge.name === name);
 }
 

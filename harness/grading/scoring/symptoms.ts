@@ -1,10 +1,14 @@
 /** Reads the symptoms of a directed test's violation from its history. Whatever is not recognized is a `wrong-result`. */
 import { expectations } from '../../checkers/expectations.ts';
+import { recordedFaults } from '../../checkers/promises/faultTimeline.ts';
+import { requestsIn } from '../../checkers/promises/record.ts';
 import { operationsOf, type Op } from '../../contract/event.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Results } from '../../contract/results.ts';
+import type { RuleName } from '../../contract/statement.ts';
 import type { Symptom } from '../../contract/symptom.ts';
+import type { Anomaly } from '../../contract/verdict.ts';
 import { looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { isUnreadUpdate } from '../../results/evidence/updates.ts';
@@ -37,42 +41,55 @@ export function symptomEvidence(
   name: string | undefined,
   results: Results,
   history: readonly Op[],
-): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks' | 'failedStepOf'> {
+): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks'> {
   const test = directedTestNamed(name ?? '');
   if (test === undefined || results.valid === true || results.internalFailure !== undefined) return {};
+  const promise = results.checkers[expectations.name]?.anomalies[0]?.promise;
+  if (promise !== undefined) return evidenceBesidePromise(promise, results, history);
   const symptoms = results.valid === false ? symptomsOf(test, results, history) : [];
   const isMet =
     !symptoms.some((symptom) => isNamedBy(test, symptom)) &&
     !isOwnDivergence(test, results, history) &&
     meetsOwnChecks(test, results, history);
-  const failedStepOf = testOfFailedPreparation(test, results, history);
   return {
     ...(results.valid === false && { symptoms }),
     ...(isMet && { meetsOwnChecks: true }),
-    ...(failedStepOf !== undefined && { failedStepOf }),
   };
 }
 
-/** If the first step that failed only prepared the test: the name of the test that asks for such steps. */
-function testOfFailedPreparation(
-  test: DirectedTest,
+/**
+ * The test has met its own checks if only a promise broke. One that the promise cut short has, if the program had kept that promise
+ * until then. Otherwise it lacks what the test builds on, and would earn its points without ever being tested.
+ */
+function evidenceBesidePromise(
+  { rule, op }: NonNullable<Anomaly['promise']>,
   results: Results,
   history: readonly Op[],
-): string | undefined {
-  const [first] = results.checkers[expectations.name]?.anomalies ?? [];
-  if (test.reliesOn === undefined || first === undefined) return undefined;
-  const step = operationsOf(history).find(({ invocation }) => first.ops.includes(invocation.index));
-  if (step === undefined) return undefined;
-  if (first.kind === 'unanswered') return isRead(step) ? undefined : test.reliesOn.updates;
-  if (first.kind !== 'not-repaired') return undefined;
-  const { key, index } = step.invocation;
-  // A node that shows some other value may have merged wrongly, which the test may be about.
-  if (step.completion?.value !== null && step.completion?.value !== 0) return undefined;
-  const updates = operationsOf(history).filter(
-    (each) => !isRead(each) && each.invocation.key === key && each.invocation.index < index,
+): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks'> {
+  const isCutShort = results.checkers[expectations.name]!.stats['explained'] !== undefined;
+  const isOnlyViolation = decidingVerdicts(results).every(
+    ([name, { valid }]) => name === expectations.name || valid !== false,
   );
-  // An update that was not acknowledged need not arrive, so what is missing then is the acknowledgement.
-  return updates.some(isSuccess) ? test.reliesOn.delivery : test.reliesOn.updates;
+  const isMet = isOnlyViolation && (!isCutShort || hadKept(rule, history[op]!, history));
+  return { symptoms: isCutShort ? ['incomplete'] : [], ...(isMet && { meetsOwnChecks: true }) };
+}
+
+/** Whether the run has shown any replication or, for an update that failed, that its node serves one under a fault. */
+function hadKept(rule: RuleName, { f, node, timeNs }: Op, history: readonly Op[]): boolean {
+  const requests = requestsIn(history);
+  if (rule === 'delivered') {
+    // A proxy does not tell where a value came from.
+    const isBehindProxy = requests.every((each) => each.node === node);
+    return isBehindProxy || hasReplicated(operationsOf(history).filter(isSuccess));
+  }
+  if (f === 'read') return true;
+  const outages = recordedFaults(history).filter(({ kind }) => kind !== 'clock' && kind !== 'slow');
+  // To wait too long for a silent peer is not to depend on it.
+  const isRefusedAtOnce = outages.some(({ mode, end }) => mode === 'reset' && end > timeNs / 1e6);
+  if (rule === 'answered' && !isRefusedAtOnce) return true;
+  return requests
+    .filter((each) => each.kind === 'update' && each.isOk && each.node === node)
+    .some(({ start, end }) => outages.some((fault) => fault.start <= start && fault.end >= end));
 }
 
 /** A test asks for the absence of a symptom that it names, even one that its level allows. */

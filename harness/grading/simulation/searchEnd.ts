@@ -12,7 +12,7 @@ export type SearchFinding = Pick<
 export type SearchEnd =
   | { readonly kind: 'held' }
   /** By the last run. */
-  | { readonly kind: 'broken'; readonly rule: string }
+  | { readonly kind: 'broken' }
   /** A node crashed or hung in the run with this index, and no run broke a promise. */
   | { readonly kind: 'crashed'; readonly at: number }
   | { readonly kind: 'cut-short'; readonly why: Phrase };
@@ -23,8 +23,7 @@ export type SearchEnd =
  */
 export function searchEnd(findings: readonly SearchFinding[], planned: number): SearchEnd | undefined {
   const { outcome, brokenPromise } = findings.at(-1)!;
-  if (outcome === 'violated' && brokenPromise !== undefined)
-    return { kind: 'broken', rule: brokenPromise.rule };
+  if (outcome === 'violated' && brokenPromise !== undefined) return { kind: 'broken' };
   const end = endWithoutBreach(findings, planned);
   const at = findings.findIndex(({ crashOutput }) => crashOutput !== undefined);
   return end !== undefined && at >= 0 ? { kind: 'crashed', at } : end;

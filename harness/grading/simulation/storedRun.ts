@@ -13,6 +13,7 @@ import { gradingLimits } from '../../campaign/storageLimits.ts';
 import { recordSeed } from '../../campaign/trials/scenario.ts';
 import { excessMessagesMax } from '../../campaign/trials/trialPlan.ts';
 import { stallKind } from '../../contract/results.ts';
+import { fatalFailures } from '../trials/outcome.ts';
 import { findingOf, type SimFinding, type SimTask } from './tasks.ts';
 
 /** A quarter of what `sim` allows: a class has hundreds of failures, and the command in the report shrinks them further. */
@@ -57,7 +58,7 @@ async function recordWhole(subject: SimSubject, task: SimTask): Promise<StoredRu
   if (simulated.hash !== task.firstHash || isCutShort(finding)) return undefined;
   const whole = scenarioOf(simulated.history);
   const limited = limitedBy(task, subject);
-  const attempts = finding.outcome === 'violated' && task.skipsShrinking !== true ? testAttempts : 0;
+  const attempts = finding.outcome === 'violated' && mayShrink(finding, task) ? testAttempts : 0;
   const scenario = await shrinkDirected(limited, whole, { plan, simulated }, attempts);
   const shrunk = scenario === whole ? undefined : await record(limited, scenario, gradingLimits);
   // Tracing may have changed the shorter run, and the evidence has to show what is charged.
@@ -73,14 +74,20 @@ async function shrinkAndRecord(subject: SimSubject, task: SimTask): Promise<Stor
   const isSearch = finding.brokenPromise !== undefined;
   const usualBudget = isSearch ? searchBudget : shrinkBudget;
   const hasFailed = finding.outcome === 'violated' || finding.trial.kind === stallKind;
-  // Each attempt to shrink a hang would take seconds.
-  const isShrunk = hasFailed && task.skipsShrinking !== true && finding.isAtLimit !== true;
-  const budget = isShrunk ? usualBudget : noShrinking;
+  const budget = hasFailed && mayShrink(finding, task) ? usualBudget : noShrinking;
   const isStorm = finding.storm !== undefined;
   const scenario = isCutShort(finding)
     ? await shrinkSeed(subject, task.seed, budget)
     : await shrinkRun(isSearch || isStorm ? limited : subject, recorded, simulated, budget);
   return { finding, run: await record(isStorm ? limited : subject, scenario, gradingLimits) };
+}
+
+/** Each attempt at a hang or a storm would take seconds. And a run that is shrunk to its crash may lose the promise that it broke first. */
+function mayShrink(finding: StoredRun['finding'], { skipsShrinking }: SimTask): boolean {
+  const { isAtLimit, storm, brokenPromise, crashOutput, trial } = finding;
+  const crashesLater =
+    brokenPromise !== undefined && crashOutput === undefined && fatalFailures.includes(trial.kind ?? '');
+  return skipsShrinking !== true && isAtLimit !== true && storm === undefined && !crashesLater;
 }
 
 /**

@@ -1,12 +1,15 @@
 /** What the grader asks of its simulation workers, and what they answer. */
+import type { Op } from '../../contract/event.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
 import type { Language } from '../../contract/language.ts';
 import type { Phrase } from '../../contract/messages/index.ts';
+import type { Results } from '../../contract/results.ts';
 import { searchName } from '../../contract/statement.ts';
 import type { CampaignOptions } from '../../campaign/campaign.ts';
 import { judgeTrial, trialOf, type Trial } from '../../campaign/trials/trial.ts';
 import type { TrialPlan } from '../../campaign/trials/trialPlan.ts';
 import type { WorkerPool } from '../../engine/workerPool.ts';
+import { withoutFailure } from '../../results/internalFailure.ts';
 import type { CallLimit, Simulated } from '../../simulator/simulation.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
 import {
@@ -56,7 +59,6 @@ export interface SimFinding
       | 'brokenPromise'
       | 'crashOutput'
       | 'isAtLimit'
-      | 'failedStepOf'
       | 'disturbances'
     > {
   /** The run as `sim` counts it. */
@@ -75,23 +77,9 @@ export type SimWorkers = Pick<WorkerPool<SimTask, SimFinding>, 'add' | 'close' |
 
 export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFinding, 'options'> {
   const results = judgeTrial(plan, simulated);
-  const { internalFailure } = results;
-  const kill = killBehind(internalFailure);
-  const outcome =
-    plan.config.test === searchName &&
-    internalFailure !== undefined &&
-    fatalFailures.includes(internalFailure.kind)
-      ? searchCrashOf(
-          internalFailure,
-          plan.config.submission!.manifest.statement!.promises,
-          simulated.history,
-        )
-      : {
-          ...simulatedOutcomeOf(plan.config.test, results, simulated.history),
-          ...promiseEvidence(simulated.history),
-        };
+  const kill = killBehind(results.internalFailure);
   return {
-    ...outcome,
+    ...outcomeIn(plan, results, simulated.history),
     ...stateEvidence(results),
     ...symptomEvidence(plan.config.test, results, simulated.history),
     ...paceEvidence(plan.config.test, simulated.history),
@@ -102,4 +90,19 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
     ...(kill && { disturbances: [kill] }),
     ...(results.coded && { coded: results.coded }),
   };
+}
+
+/** A promise that a generated run had broken before a crash counts in its place. After that of a test, real processes decide. */
+function outcomeIn(
+  { config: { test, submission } }: TrialPlan,
+  results: Results,
+  history: readonly Op[],
+): SimulatedFinding & Pick<GradedTrial, 'brokenPromise'> {
+  const { internalFailure } = results;
+  const evidence = promiseEvidence(results);
+  if (test !== searchName || internalFailure === undefined || !fatalFailures.includes(internalFailure.kind))
+    return { ...simulatedOutcomeOf(test, results, history), ...evidence };
+  if (evidence.brokenPromise !== undefined)
+    return { ...simulatedOutcomeOf(test, withoutFailure(results), history), ...evidence };
+  return searchCrashOf(internalFailure, submission!.manifest.statement!.promises, history);
 }

@@ -1,7 +1,7 @@
 /** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
 import { leftBehindReason, stallReason } from '../../../reports/grade/stall.ts';
 import { expectations, expectedIn } from '../../checkers/expectations.ts';
-import { brokenPromiseIn } from '../../checkers/promises/record.ts';
+import { brokenPromiseKind } from '../../checkers/promises/record.ts';
 import { describeDisturbances, type Disturbance } from '../../contract/disturbance.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
@@ -147,9 +147,10 @@ export function paceEvidence(test: string | undefined, history: readonly Op[]): 
   return pace === undefined ? {} : { pace };
 }
 
-/** Empty unless a search has ended at a broken promise. */
-export function promiseEvidence(history: readonly Op[]): Pick<GradedTrial, 'brokenPromise'> {
-  const broken = brokenPromiseIn(history);
+/** Empty unless the run has broken a promise. */
+export function promiseEvidence(results: Results): Pick<GradedTrial, 'brokenPromise'> {
+  const anomalies = decidingVerdicts(results).flatMap(([, verdict]) => verdict.anomalies);
+  const [broken] = anomalies.flatMap(({ promise }) => promise ?? []);
   return broken === undefined ? {} : { brokenPromise: { rule: broken.rule, item: broken.item } };
 }
 
@@ -256,5 +257,8 @@ function hasOnlyMissedDeadlines(results: Results): boolean {
   const kinds = decidingVerdicts(results)
     .filter(([, { valid }]) => valid === false)
     .flatMap(([, { anomalies }]) => anomalies.map(({ kind }) => kind));
-  return kinds.length > 0 && kinds.every((kind) => timingAnomalies.includes(kind));
+  // On real processes, a directed test breaks a promise only by a step that has missed its deadline.
+  const timed =
+    expectations.name in results.checkers ? [...timingAnomalies, brokenPromiseKind] : timingAnomalies;
+  return kinds.length > 0 && kinds.every((kind) => timed.includes(kind));
 }

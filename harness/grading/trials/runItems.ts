@@ -4,7 +4,7 @@
  */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Pace } from '../../contract/pace.ts';
-import { searchName } from '../../contract/statement.ts';
+import { searchName, type Statement } from '../../contract/statement.ts';
 import { isVoid } from '../scoring/disturbed.ts';
 import { markUntilLoss } from '../scoring/firstLoss.ts';
 import { mark } from '../scoring/mark.ts';
@@ -19,6 +19,7 @@ import { awaitsSimulation, isStored, runPlanned, startEarly, type ItemContext } 
 import { disturbedFinding } from './outcome.ts';
 import { isFunction } from '../rubrics/functions.ts';
 import { promisingItems, searchTrialOf, statementFor, withStatement } from './searchTrial.ts';
+import { statementOfTest } from './testStatement.ts';
 
 /** What an item runs. */
 export interface ItemTrials extends Pick<
@@ -243,7 +244,9 @@ class ItemsRun {
     const context = this.contextOf(needed);
     if (search !== undefined) return searchJob(this.paper.rubric, search, context);
     const trial = isMeasurement ? this.paceTrials.get(item) : context.trials.find((one) => one.name === name);
-    return { trial: trial!, context };
+    const statement = statementOfTest(this.paper.rubric, this.itemOf(needed), name);
+    const isJudged = statement !== undefined && context.program.submission !== undefined;
+    return { trial: trial!, context: isJudged ? judgedBy(statement, context) : context };
   }
 
   private contextOf({ item: id, name, crashes, isUnavailable }: NeededTrial): ItemContext & ItemTrials {
@@ -296,7 +299,6 @@ function inPlaceOf(
 }
 
 function searchJob(rubric: Rubric, { items, promises, seedToShrink }: Search, context: ItemContext): Job {
-  const { program, studentOptions = {}, identity } = context;
   const whole = statementFor(rubric, items);
   const checked = whole.promises.filter((each) =>
     promises.some(({ item, rule }) => item === each.item && rule === each.rule),
@@ -309,12 +311,17 @@ function searchJob(rubric: Rubric, { items, promises, seedToShrink }: Search, co
       seedToShrink === undefined
         ? { ...trial, skipsShrinking: true }
         : { ...simulated, seeds: { first: seedToShrink, count: 1 } },
-    context: {
-      ...context,
-      program: withStatement(program, statement),
-      studentOptions: withStatement(studentOptions, statement),
-      identity: [...identity, JSON.stringify([statement, seedToShrink])],
-    },
+    context: judgedBy(statement, context, seedToShrink),
+  };
+}
+
+function judgedBy(statement: Statement, context: ItemContext, seedToShrink?: number): ItemContext {
+  const { program, studentOptions = {}, identity } = context;
+  return {
+    ...context,
+    program: withStatement(program, statement),
+    studentOptions: withStatement(studentOptions, statement),
+    identity: [...identity, JSON.stringify([statement, seedToShrink])],
   };
 }
 

@@ -133,7 +133,7 @@ export async function runTrial(
     ...stateEvidence(results),
     ...symptomEvidence(options.test, results, history),
     ...(disturbances.length > 0 ? { disturbances } : paceEvidence(options.test, history)),
-    ...(outcome === 'violated' && promiseEvidence(history)),
+    ...(outcome === 'violated' && promiseEvidence(results)),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(results, why) : why }),
     ...explanations(outcome, { folder, history, results }),
     ...(results.problem && {

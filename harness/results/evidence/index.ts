@@ -4,7 +4,7 @@
  * history and on what is stored with it, so checking a run folder again gives the run's verdict.
  */
 import type { Checker } from '../../checkers/checker.ts';
-import { doubtingRefusals, expectations } from '../../checkers/expectations.ts';
+import { doubtingRefusals, isExpectations } from '../../checkers/expectations.ts';
 import { witnessesOf, type Witness } from '../../contract/evidence.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { message, phraseOf } from '../../contract/messages/index.ts';
@@ -58,7 +58,7 @@ export function requiringEvidence(
 function withExcuses(checker: Checker, { rejected, run }: Scene): Checker {
   if (checker === stats) return statsExcusing(rejected);
   const bypass = run?.observed?.bypass;
-  if (checker !== expectations || bypass === undefined) return checker;
+  if (!isExpectations(checker) || bypass === undefined) return checker;
   return doubtingRefusals(message('links-avoided', { faults: 'partition', ...bypass }));
 }
 

@@ -31,6 +31,7 @@ describe('the tests of the units without a leader', () => {
     'each-serves-alone',
     'agrees-in-time',
     'later-write-wins',
+    'older-comes-late',
     'conflicts-settle',
     'clocks-compare',
     'increments-count-once',

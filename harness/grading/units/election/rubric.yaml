@@ -47,7 +47,7 @@ items:
       en: A new leader takes over, and shows the last write
       es: Un nuevo líder toma el relevo y muestra la última escritura
     points: 32
-    tests: [not-replicated, leaders-in-turn, one-node-down, successor-hides-write]
+    tests: [not-replicated, leaders-in-turn, successor-hides-write]
     requires: [starts]
     promises:
       - { rule: recovers, of: update, seconds: 12 }

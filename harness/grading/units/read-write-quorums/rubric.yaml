@@ -47,7 +47,7 @@ items:
     promises:
       - { rule: refused, of: read, levels: [QUORUM] }
       - { rule: written }
-      - { rule: fresh }
+      - { rule: fresh, levels: [QUORUM] }
       - { rule: own-writes }
       - { rule: monotonic }
     hints:
@@ -96,6 +96,7 @@ items:
     promises:
       - { rule: refused, levels: [ONE, ALL] }
       - { rule: served, seconds: 12, levels: [ONE, ALL] }
+      - { rule: fresh, levels: [ONE, ALL] }
     hints:
       - en: Reads have a level too, and R and W are not always 2. A level says how many nodes to wait for, not how many to write to.
         es: Las lecturas también tienen nivel, y R y W no siempre valen 2. El nivel dice a cuántos nodos esperar, no en cuántos escribir.

@@ -37,7 +37,7 @@ items:
     requires: [starts]
     promises:
       - { rule: refused, of: update }
-      - { rule: stored }
+      - { rule: stored, unless: [kill] }
     hints:
       - en: Which responses of a follower prove that it has logged this very write? Check the statuses 403 and 500 too.
         es: ¿Qué respuestas de un seguidor demuestran que registró esta escritura en concreto? Revisa también los estados 403 y 500.
@@ -63,6 +63,7 @@ items:
     tests: [log-lost]
     requires: [starts]
     promises:
+      - { rule: stored, after: [kill] }
       - { rule: own-writes, after: [kill] }
       - { rule: monotonic, after: [kill] }
       - { rule: logged, after: [kill] }

@@ -58,7 +58,7 @@ items:
       en: An older write never replaces a later one
       es: Una escritura antigua nunca reemplaza a otra posterior
     points: 24
-    tests: [later-write-wins, older-arrives, copy-wins]
+    tests: [later-write-wins, older-comes-late]
     requires: [starts]
     promises:
       - { rule: written }

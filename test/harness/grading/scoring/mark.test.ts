@@ -144,16 +144,11 @@ describe('an item whose test shows another mistake', () => {
 });
 
 describe('a test whose preparation fails', () => {
-  const agrees = item('agrees', { tests: ['agrees-in-time'] });
-  const conflicts = item('conflicts', { tests: ['conflicts-settle'] });
-  const undelivered = { 'conflicts-settle': { ...diverged, failedStepOf: 'agrees-in-time' } };
   const blockedWrite = (...symptoms: Symptom[]): Given => ({
     'leader-down': outage,
     'effect-before-cause': violated(...symptoms, 'incomplete'),
   });
   itGivesStatuses([
-    ['costs the item that asks for that step', [agrees, conflicts], undelivered, 'failed, blocked by agrees'],
-    ['costs its own item if there is no other', [conflicts], undelivered, 'failed'],
     [
       'is blocked by a failed item of availability',
       [available, causes],

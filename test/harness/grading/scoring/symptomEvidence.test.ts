@@ -72,20 +72,6 @@ describe('the symptoms of a run', () => {
       assert.equal(symptomEvidence(test, resultsOf(checkers), historyOf(history)).symptoms?.join(), expected);
     });
 
-  it('name the test that asks for a failed step of the preparation', () => {
-    const askedBy = (test: string, kind: string, step: string, before = 'w2@1'): string | undefined => {
-      const verdict = invalid(kind);
-      const expectations = { ...verdict, anomalies: [{ ...verdict.anomalies[0]!, ops: [2] }] };
-      return symptomEvidence(test, resultsOf({ expectations }), historyOf(`${before} ${step}`)).failedStepOf;
-    };
-    assert.equal(askedBy('conflicts-settle', 'not-repaired', 'r-@2'), 'agrees-in-time');
-    assert.equal(askedBy('conflicts-settle', 'unanswered', 'w1@1?'), 'each-serves-alone');
-    assert.equal(askedBy('later-write-wins', 'not-repaired', 'r1@2'), undefined);
-    assert.equal(askedBy('conflicts-settle', 'not-repaired', 'r-@2', 'w2@1?'), 'each-serves-alone');
-    assert.equal(askedBy('increments-count-once', 'not-repaired', 'r0@2', 'w2@1?'), 'increments-add-up');
-    assert.equal(askedBy('agrees-in-time', 'not-repaired', 'r-@2'), undefined);
-  });
-
   it('include that evidence is missing', () => {
     const results = resultsOf({ expectations: refusal }, { gaps: [gap('no-final')] });
     assert.deepEqual(symptomEvidence('no-majority', results, []), {

@@ -10,7 +10,6 @@ import { diskFull, overloaded } from '../../../../harness/grading/blame/causes.t
 import {
   outcomeOf,
   paceEvidence,
-  promiseEvidence,
   simulatedOutcomeOf,
   type Observations,
   type TrialFinding,
@@ -190,13 +189,5 @@ describe('the evidence in a history', () => {
       [paceEvidence('one-node-down', []), paceEvidence('stale-read', slow), paceEvidence(undefined, slow)],
       [{}, {}, {}],
     );
-  });
-
-  it('has the promise at which a search ended', () => {
-    const brokenPromise = { rule: 'fresh', item: 'reads' };
-    assert.deepEqual(promiseEvidence([event('promise-broken', { ...brokenPromise, op: 0 })]), {
-      brokenPromise,
-    });
-    assert.deepEqual(promiseEvidence([]), {});
   });
 });

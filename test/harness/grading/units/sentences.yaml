@@ -67,7 +67,7 @@ read-write-quorums:
     [repair repaired 3, repair read-repairs-each-copy]
   It does so before it returns, or within 1 s.: [repair repaired 3]
   '`ONE` needs one node, `QUORUM` needs R or W, and `ALL` needs all N.':
-    [levels refused, levels served 12, levels large-write-quorum, levels large-read-quorum]
+    [levels refused, levels served 12, levels fresh, levels large-write-quorum, levels large-read-quorum]
   A node remembers the writes that it could not deliver.: [handoff delivered 32]
   It delivers them within 30 s of the link's return, without any client's request.: [handoff delivered 32]
   Listen within 10 s of starting: [starts write-and-read]
@@ -87,7 +87,8 @@ storage-node:
     [minimum refused, minimum stored]
   The leader does not count.: [minimum refused]
   While either follower is cut off, frozen or down, writes succeed.: [available served 12]
-  The log survives when all nodes are killed.: [durable logged, durable own-writes, durable monotonic]
+  The log survives when all nodes are killed.:
+    [durable logged, durable stored, durable own-writes, durable monotonic]
   Each restarts in its own folder, with the same variables.: []
   Every follower logs every acknowledged write, in the order of the leader's log.:
     [catches-up logged 12, catches-up monotonic, catches-up agreed 12]

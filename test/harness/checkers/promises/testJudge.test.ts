@@ -1,0 +1,122 @@
+/** What a unit's test finds with a statement, and what the grader reads from that. */
+import assert from 'node:assert/strict';
+import { nodeBudget } from '../../../../harness/checkers/budget.ts';
+import { searchEvents } from '../../../../harness/checkers/promises/record.ts';
+import { testJudge } from '../../../../harness/checkers/promises/testJudge.ts';
+import type { Op } from '../../../../harness/contract/event.ts';
+import type { Results } from '../../../../harness/contract/results.ts';
+import type { Statement } from '../../../../harness/contract/statement.ts';
+import { directedTestNamed } from '../../../../harness/directed/index.ts';
+import { symptomEvidence } from '../../../../harness/grading/scoring/symptoms.ts';
+import { promiseEvidence } from '../../../../harness/grading/trials/outcome.ts';
+import { History } from '../../../../harness/history/columns/history.ts';
+import { fault, historyOf, members, read, write, type Part } from './timedHistory.ts';
+
+const statement: Statement = {
+  deadlines: [],
+  patience: 13,
+  promises: [
+    { rule: 'served', nodes: 1, item: 'alone' },
+    { rule: 'own-writes', item: 'keeps' },
+    { rule: 'delivered', seconds: 12, item: 'agrees' },
+  ],
+};
+
+interface Given {
+  /** The step that failed: when its request was sent, in seconds, and what it expected. */
+  readonly failed?: readonly [at: number, outcome: string];
+  readonly isVirtual?: boolean;
+  readonly test?: string;
+}
+
+function historyWith(parts: readonly Part[], { failed, isVirtual = true }: Given): readonly Op[] {
+  const history = historyOf(parts);
+  const op = history.find(
+    ({ type, timeNs }) => type === 'invoke' && timeNs === (failed?.[0] ?? 0) * 1e9,
+  )?.index;
+  const events = [
+    { f: searchEvents.judged, value: { isVirtual } },
+    ...(failed ? [{ f: 'expected', value: { op, outcome: failed[1], since: '', value: 2 } }] : []),
+  ];
+  const common = { process: 'nemesis', type: 'info', timeNs: 999e9 };
+  return [
+    ...history,
+    ...events.map((event, at) => ({ ...common, ...event, index: history.length + at }) as Op),
+  ];
+}
+
+/** The item of the broken promise or else the anomaly, and whether the test has met its own checks. */
+function foundIn(parts: readonly Part[], given: Given = {}): string {
+  const { test = 'later-write-wins' } = given;
+  const history = historyWith(parts, given);
+  const judge = testJudge(directedTestNamed(test)!, statement, { members, options: {} });
+  const verdict = judge.check(History.of(history), nodeBudget(1));
+  if (verdict.valid === true) return 'nothing';
+  const results = { valid: verdict.valid, checkers: { expectations: verdict } } as unknown as Results;
+  const found = promiseEvidence(results).brokenPromise?.item ?? verdict.anomalies[0]?.kind ?? 'unknown';
+  return symptomEvidence(test, results, history).meetsOwnChecks ? `${found}, met` : found;
+}
+
+describe("a unit's test with a statement", () => {
+  const replicated = [write(1, 'n1', 1), read(2, 'n2', 1)];
+  const late = [...replicated, write(3, 'n1', 2), read(20, 'n2', 1)];
+  const isolated = fault('partition', 5, 99, { nodes: ['n1'], mode: 'reset' });
+  const refused = [...replicated, isolated, write(8, 'n1', 2, { fails: true })];
+  const unrepaired = { failed: [20, 'repair'] } as const;
+  const unserved = { failed: [8, 'answer'] } as const;
+  const rows: readonly (readonly [string, readonly Part[], Given, string])[] = [
+    ['finds a promise that breaks between its steps', late, {}, 'agrees, met'],
+    ['leaves such a promise alone on real processes', late, { isVirtual: false }, 'nothing'],
+    ['leaves it alone if it checks a level', late, { test: 'conflicts-settle' }, 'nothing'],
+    ['puts a failed step down to a promise that it relies on', late, unrepaired, 'agrees, met'],
+    ['does so on real processes too', late, { ...unrepaired, isVirtual: false }, 'agrees, met'],
+    ['does not for its own subject', late, { ...unrepaired, test: 'agrees-in-time' }, 'not-repaired'],
+    [
+      'does not if the writer has lost the write too',
+      [...late, read(21, 'n1', 1)],
+      unrepaired,
+      'not-repaired',
+    ],
+    [
+      'does not if the promise broke before the last acknowledged update',
+      [...late, write(21, 'n1', 3, { key: 'other' }), read(22, 'n1', 3, { key: 'other' })],
+      { failed: [22, 'repair'] },
+      'not-repaired',
+    ],
+    [
+      'has shown nothing without any replication',
+      [write(3, 'n1', 2), read(20, 'n2', null)],
+      unrepaired,
+      'agrees',
+    ],
+    ['has shown nothing if no update is served under a fault', refused, unserved, 'alone'],
+    ['is met if one was', [...refused, write(6, 'n1', 3)], unserved, 'alone, met'],
+    [
+      'judges no value once a node has been erased',
+      [...late, fault('kill', 4, 5, { nodes: ['n2'], mode: 'erase' })],
+      {},
+      'nothing',
+    ],
+    [
+      'takes a read that came too early for one that was served',
+      [...replicated, read(3, 'n3', null, { fails: true, returned: null })],
+      {},
+      'nothing',
+    ],
+  ];
+  for (const [title, parts, given, expected] of rows)
+    it(title, () => assert.equal(foundIn(parts, given), expected));
+
+  it('does not hold a request against the program if its client gave up early', () => {
+    const timingOutAfter =
+      (lasts: number): Part =>
+      (number) =>
+        write(1, 'n1', 1, { fails: true, lasts })(number).map((event) =>
+          event.type === 'info' ? { ...event, error: 'timeout' } : event,
+        );
+    assert.deepEqual(
+      [foundIn([timingOutAfter(5)]), foundIn([timingOutAfter(13)])],
+      ['nothing', 'alone, met'],
+    );
+  });
+});
