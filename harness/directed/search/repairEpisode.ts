@@ -3,6 +3,7 @@
  * at each step of its repair in turn. Hardly a request follows the updates, since it could repair what the program would not.
  */
 import type { Boundary } from '../../contract/breakpoint.ts';
+import type { SearchFault } from '../../contract/statement.ts';
 import type { DrawnFault } from './actions.ts';
 import { apart, drawAbsence } from './drawFaults.ts';
 import { answers, atLevel, quietMs, tick, type Actions } from './drawRequests.ts';
@@ -65,18 +66,19 @@ export class RepairEpisode extends Episode {
     // This may overtake the repair of its key.
     if (prng.chance(0.25)) yield clients.update(clients.updated.at(-1)!, prng.pick(layout.nodes));
     for (const after of boundaries) {
-      // Sometimes the sender of the repair leaves instead.
-      const absence = this.absenceOf(prng.chance(0.15) ? clients.busy : node);
+      // Sometimes the sender of the repair leaves instead. Restarts are costly to simulate, and may lengthen a deadline.
+      const absence = this.absenceOf(prng.chance(0.15) ? clients.busy : node, ['pause', 'kill']);
       yield { faults: [...faults, ...absence], atMessage: { node, after, withinMs: this.repairMs } };
       yield* [{ wait: timeoutMs }, { faults }];
     }
     yield* [answers, { faults: [] }];
   }
 
-  /** Messages that are held, or sent to a frozen node, arrive in the end, and then nothing needs repair. */
-  private absenceOf(node: number): readonly DrawnFault[] {
+  /** A cut takes the place of the `avoided` faults, if it may. What is held, or sent to a frozen node, arrives and needs no repair. */
+  private absenceOf(node: number, avoided: readonly SearchFault[] = ['pause']): readonly DrawnFault[] {
     const { statement, layout, prng } = this;
-    const faults = (statement.faults ?? []).filter((name) => name !== 'pause' || !this.allows('partition'));
+    const { faults: allowed = [] } = statement;
+    const faults = this.allows('partition') ? allowed.filter((name) => !avoided.includes(name)) : allowed;
     return drawAbsence({ faults }, layout, prng, prng.pick(['drop', 'reset']))(node);
   }
 }
