@@ -14,8 +14,8 @@ export const promiseMessages = {
     es: () => 'cada solicitud cumple las promesas del enunciado',
   }),
   'promise.headline': entry({
-    en: () => 'A generated run broke a promise of the statement',
-    es: () => 'Una ejecución generada incumplió una promesa del enunciado',
+    en: () => 'A run broke a promise of the statement',
+    es: () => 'Una ejecución incumplió una promesa del enunciado',
   }),
   'promise.request': entry<RequestParts>({
     en: ({ f, value, key, node, level, omits, isOfLog }) => {
