@@ -132,7 +132,7 @@ const since = {
   'liveness-warnings': 4,
   /** The run of a server is abandoned in a storm of requests that lasts (guests/lastingStorm.ts). */
   'lasting-storms': 4,
-  /** A search records the writes in a storage node's log files, and waits until they match (checkers/promises/logRule.ts). */
+  /** A search records a storage node's log files (checkers/promises/logRule.ts), and `wrong-role` reads them despite a read route. */
   'recorded-logs': 4,
   /** A small run of a search ends with faults that strike a repair (directed/search/repairEpisode.ts). */
   'interrupted-repairs': 4,

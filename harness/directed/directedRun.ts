@@ -105,12 +105,13 @@ function withoutNeedlessRestart(test: DirectedTest, { config, revision }: Runner
   return { ...test, steps: test.steps.with(-1, { ...last, staysAway: true }), waivesRecovery: true };
 }
 
-function conditionsOf({ config, sampling }: RunnerOptions): readonly RunCondition[] {
+function conditionsOf({ config, sampling, revision }: RunnerOptions): readonly RunCondition[] {
   const conditions: RunCondition[] = [];
   // Only the simulator reports samples by itself.
   if (sampling === 'reported') conditions.push('virtual-time');
   const manifest = config.submission?.manifest;
   if (manifest === undefined || passesQuorumSizes(manifest)) conditions.push('sizes-passed');
+  if (applies('recorded-logs', revision)) conditions.push('recorded-logs');
   return conditions;
 }
 

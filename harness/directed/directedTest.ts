@@ -63,8 +63,9 @@ export type Step = OperationStep | Call | Repeat | Start | Stop | Sweep | Turns 
 /**
  * - `virtual-time`: no node starts later than the others because the machine is slow.
  * - `sizes-passed`: the nodes are told the test's `r` and `w`. A manifest may have its own instead.
+ * - `recorded-logs`: the run's revision has this behaviour (contract/revisions.ts).
  */
-export type RunCondition = 'virtual-time' | 'sizes-passed';
+export type RunCondition = 'virtual-time' | 'sizes-passed' | 'recorded-logs';
 
 /** An operation of the workload. */
 export interface OperationStep {

@@ -153,6 +153,8 @@ export const storageNodeTests: readonly DirectedTest[] = [
       { ...write('x', 7), at: 3, expect: 'refusal', since: message('is-follower') },
       // A 403 says that the write has no effect, so no read may return it.
       { ask: 'read', at: 'each', expect: 'anything' },
+      // A read route may hide a line of the log.
+      { ask: 'read', at: 'each', expect: 'anything', isOfLog: true, onlyIf: 'recorded-logs' },
       { ask: 'read', key: 'another', at: 1 },
       writeStatus(2, 403, message('is-follower')),
       // The two common shapes: a single write, and a batch.
@@ -219,7 +221,7 @@ export const storageNodeTests: readonly DirectedTest[] = [
     reliesOn: [...service, 'own-writes', 'monotonic', 'stored'],
     steps: [
       ...outageSteps({ away: [3], writer: () => ({ at: 1 }), look: caughtUp, longMs: 1000, restarts: 'all' }),
-      // No write follows these restarts. The statement sets no deadline for a follower that was down.
+      // No write follows these restarts. The statement allows a minute after them.
       { start: 'kill', nodes: [2] },
       write('x', 9),
       { start: 'kill', nodes: [1] },
