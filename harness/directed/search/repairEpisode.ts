@@ -32,12 +32,14 @@ export class RepairEpisode extends Episode {
       .map((node) => ({ node, faults: this.absenceOf(node) }));
     for (let count = 1; count <= absences.length; count++)
       yield* this.backlog(absences.slice(0, count).flatMap(({ faults }) => faults));
-    yield { wait: prng.pick(quietMs.slice(1, 3)) };
+    const awayMs = prng.pick(quietMs.slice(1, 3));
+    yield { wait: awayMs };
     const last = prng.pick(absences);
     if (absences.length > 1) yield* [{ faults: last.faults }, { wait: this.repairMs }];
     yield* this.interruptedReturn(
       last.node,
       peers.filter((node) => node !== last.node),
+      awayMs + (absences.length > 1 ? this.repairMs : 0),
     );
     yield* this.ending();
   }
@@ -58,18 +60,23 @@ export class RepairEpisode extends Episode {
     }
   }
 
-  private *interruptedReturn(node: number, bystanders: readonly number[]): Actions {
-    const { prng, layout, clients } = this;
+  /** The node has been away for `awayMs` since the last request. */
+  private *interruptedReturn(node: number, bystanders: readonly number[], awayMs: number): Actions {
+    const { prng, layout, clients, statement } = this;
     // Their messages would be counted too, and might do the repair.
-    const faults = !clients.hasLeader && this.allows('partition') ? apart([node], bystanders, 'reset') : [];
-    yield { faults };
+    const cuts = !clients.hasLeader && this.allows('partition') ? apart([node], bystanders, 'reset') : [];
+    // A program may give a peer up after a longer outage than the statement allows.
+    const leftMs = 1000 * (statement.sizes?.quietSeconds ?? Infinity) - awayMs;
+    const cutsAt = (step: number): readonly DrawnFault[] =>
+      (step + 1) * (this.repairMs + timeoutMs) <= leftMs ? cuts : [];
+    yield { faults: cutsAt(0) };
     // This may overtake the repair of its key.
     if (prng.chance(0.25)) yield clients.update(clients.updated.at(-1)!, prng.pick(layout.nodes));
-    for (const after of boundaries) {
+    for (const [step, after] of boundaries.entries()) {
       // Sometimes the sender of the repair leaves instead. Restarts are costly to simulate, and may lengthen a deadline.
       const absence = this.absenceOf(prng.chance(0.15) ? clients.busy : node, ['pause', 'kill']);
-      yield { faults: [...faults, ...absence], atMessage: { node, after, withinMs: this.repairMs } };
-      yield* [{ wait: timeoutMs }, { faults }];
+      yield { faults: [...cutsAt(step), ...absence], atMessage: { node, after, withinMs: this.repairMs } };
+      yield* [{ wait: timeoutMs }, { faults: cutsAt(step + 1) }];
     }
     yield* [answers, { faults: [] }];
   }

@@ -3,7 +3,11 @@ import assert from 'node:assert/strict';
 import { createPrng } from '../../../harness/base/prng.ts';
 import type { SearchFault, Statement } from '../../../harness/contract/statement.ts';
 import type { Step } from '../../../harness/directed/directedTest.ts';
-import { beginsAtStartUp, type SearchAction } from '../../../harness/directed/search/actions.ts';
+import {
+  beginsAtStartUp,
+  type DrawnFault,
+  type SearchAction,
+} from '../../../harness/directed/search/actions.ts';
 import { coveringRows } from '../../../harness/directed/search/covering.ts';
 import type { Outage } from '../../../harness/directed/search/drawFaults.ts';
 import { Clients } from '../../../harness/directed/search/drawRequests.ts';
@@ -167,6 +171,32 @@ describe('an episode that strikes the repair', () => {
         [],
       );
     }
+  });
+
+  it('keeps no link cut for longer than an outage may go on without a request', () => {
+    const sizes = { updates: 100, quietSeconds: 40 };
+    const cutsOf = ({ nodes: alone = [], from, to }: DrawnFault): readonly string[] =>
+      nodes.flatMap((one) =>
+        nodes
+          .filter((other) =>
+            from && to
+              ? from.includes(one) && to.includes(other)
+              : alone.includes(one) !== alone.includes(other),
+          )
+          .map((other) => `${one}>${other}`),
+      );
+    for (const data of ['register', 'counter'] as const)
+      for (const episode of episodesOf({ data, faults: ['partition'], sizes })) {
+        let cutMs = new Map<string, number>();
+        const pass = (ms: number): void => cutMs.forEach((sum, link) => cutMs.set(link, sum + ms));
+        for (const action of episode) {
+          if ('wait' in action && action.wait !== 'answers') pass(action.wait);
+          if (!('faults' in action)) continue;
+          pass(action.atMessage?.withinMs ?? 0);
+          assert(Math.max(...cutMs.values()) <= 1000 * sizes.quietSeconds);
+          cutMs = new Map(action.faults.flatMap(cutsOf).map((link) => [link, cutMs.get(link) ?? 0]));
+        }
+      }
   });
 
   it('is left out if no fault can make a node miss an update', () => {
