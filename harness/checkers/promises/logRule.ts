@@ -64,6 +64,9 @@ function placesIn(log: readonly number[]): ReadonlyMap<number, Place> {
   return places;
 }
 
+/** By recorded log. Many reads see the same one, and a search judges each read many times. */
+const knownPlaces = new WeakMap<readonly number[], ReadonlyMap<number, Place>>();
+
 /** A node's log at the end of a read. */
 class Log {
   private readonly places: ReadonlyMap<number, Place>;
@@ -72,7 +75,9 @@ class Log {
     const endOf = ({ operation }: Request): number => operation.completion!.index;
     const changes = requests.filter((each) => each.logs?.[node] !== undefined && endOf(each) <= endOf(read));
     const latest = changes.sort((one, other) => endOf(one) - endOf(other)).at(-1);
-    this.places = placesIn(latest?.logs?.[node] ?? []);
+    const log = latest?.logs?.[node] ?? [];
+    this.places = knownPlaces.get(log) ?? placesIn(log);
+    knownPlaces.set(log, this.places);
   }
 
   has(write: Request): boolean {

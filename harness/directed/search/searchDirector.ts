@@ -128,15 +128,23 @@ export class SearchDirector implements Director {
     return this.numbered[this.run.members.length];
   }
 
+  private get lastOfClients(): Op | undefined {
+    return this.history.findLast(({ process }) => process !== 'nemesis');
+  }
+
   private *playAll({ actions, isReal }: SearchScript): Waits {
     let isOutdated = true;
     let waitedMs = 0;
+    let checkedOp: Op | undefined;
     if (beginsAtStartUp(actions)) this.record(searchEvents.startUp, {});
     for (const { ifOutdated, ...action } of actions) {
       const waitMs = 'wait' in action && action.wait !== 'answers' ? action.wait : 0;
       const isLongWait = waitMs >= checkedWaitMs;
-      const isChecked = isLongWait || (isReal && waitMs > 0);
-      if (isChecked && firstBroken(this.history, this.statement, this.cluster) !== undefined) break;
+      // Only a request breaks a promise, so waits with none between them need one check.
+      if ((isLongWait || (isReal && waitMs > 0)) && checkedOp !== this.lastOfClients) {
+        checkedOp = this.lastOfClients;
+        if (firstBroken(this.history, this.statement, this.cluster) !== undefined) break;
+      }
       if (isLongWait && ifOutdated) isOutdated = this.hasOutdatedReadSince(waitedMs);
       this.played++;
       if (ifOutdated && !isOutdated) continue;
@@ -247,7 +255,7 @@ export class SearchDirector implements Director {
       isLast = port.nowNs >= endNs;
       yield* this.send(value === undefined ? action : { ...action, value: value + attempt * valueLimit });
       yield* this.play([{ wait: 'answers' }]);
-      isServed = this.history.findLast(({ process }) => process !== 'nemesis')?.type === 'ok';
+      isServed = this.lastOfClients?.type === 'ok';
     }
     port.clearBreakpoint();
     if (isServed && action.send !== 'read' && this.lastHeard !== undefined)
