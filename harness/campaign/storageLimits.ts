@@ -1,4 +1,4 @@
-/** How much of a simulated run its folder keeps. docs/reference/run-folders.md states these limits. */
+/** How much of a simulated run its folder keeps. docs/results.md states these limits. */
 import type { StorageLimits } from '../contract/trace.ts';
 
 const kib = 2 ** 10;

@@ -15,7 +15,7 @@ Exit codes:
   0  every host is healthy               254  usage error
   2  a host could not be confirmed
 
-Manual: harness/docs/hosts.md`;
+Manual: harness/docs/databases.md`;
 
 interface Flags {
   readonly set?: readonly string[];

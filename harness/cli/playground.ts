@@ -25,7 +25,7 @@ Examples:
   npm run playground
   npm run playground -- --out site/index.html
 
-Manual: harness/docs/playground.md`;
+Manual: harness/docs/models.md`;
 
 export function playgroundCommand(): Command {
   return new Command('playground')

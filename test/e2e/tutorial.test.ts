@@ -90,6 +90,11 @@ function follow({
     writeFileSync(file, apply(readFileSync(file, 'utf8'), block));
   }
 
+  function addToManifest(line: string): void {
+    const file = join(folder(), 'store', 'submission.json');
+    writeFileSync(file, readFileSync(file, 'utf8').replace('{', `{\n${line}`));
+  }
+
   /**
    * On a stalled machine, the node's one-second timeout can fail the very read that would show the bug, so a promised
    * violation gets several attempts. A promised pass gets one.
@@ -99,6 +104,8 @@ function follow({
     const expected = { code: isViolation ? 1 : 0, verdict: verdictIn(blur(quoted)) };
     for (let attemptsLeft = isViolation ? 4 : 1; ; attemptsLeft--) {
       const { code, stdout, stderr } = await run(line);
+      // On real processes, a busy machine may cause warnings.
+      if (line.includes(' sim ')) assert.doesNotMatch(stdout + stderr, /^\s*! /m);
       const actual = { code, verdict: verdictIn(blur(stdout)) };
       if (isDeepStrictEqual(actual, expected)) return;
       assert.ok(
@@ -124,6 +131,7 @@ function follow({
     for (const [, language, block = ''] of chapter.matchAll(stepPattern)) {
       if (language === fence) edit(block);
       else if (language === node.fence || language === python.fence) continue;
+      else if (language === 'json') addToManifest(block);
       else if (language === 'sh') command = adapted(block);
       else if (language === 'text') await assertVerdict(command, adapted(block));
       else {

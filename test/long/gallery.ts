@@ -1,6 +1,6 @@
 /** The commands of the manual's gallery find their bugs, and the fixes pass. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { simulate, SimulationError, type SimulationResult } from '../../harness/index.ts';
 import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
@@ -11,8 +11,8 @@ import { describeSearch, realRun, seededRuns, seedRange, type RealRun } from './
 import { further, type Outcome, type Unit } from './unit.ts';
 
 const page = readFileSync('harness/docs/gallery.md', 'utf8');
-const entry =
-  /^npx --no-install ordeal jepsen --system (\S+) (.*) --time-limit (\d+)\n```\s+Fix: `(--set \S+)`/gm;
+const serverCommand = /^npx --no-install ordeal jepsen --system \S+ (.*) --time-limit (\d+)$/m;
+const serverRow = /^\|\[`[\w-]+`\]\(\.\.\/\.\.\/(\S+\.ordeal\.ts)\)\|.*\|`(--set \S+)`\|$/gm;
 const libraryEntry =
   /^npm install --no-save (\S+)\nnpx --no-install ordeal sim (\S+) --seeds (\d+)\n```\s+Fix: `npm install --no-save (\S+)`/gm;
 const tableCommand = /^npx --no-install ordeal sim libraries\/\S+ (.*)$/m;
@@ -27,10 +27,8 @@ const overSeconds = 10;
 const needsNewerServer = 'nats-fsync';
 
 /** A release needs the bug found once, and the fix to pass once. Further units measure both in five runs. */
-function serverUnits(
-  [, file = '', flags = '', limit = '', fix = '']: RegExpMatchArray,
-  missing: readonly string[],
-): readonly Unit[] {
+function serverUnits([, file = '', fix = '']: RegExpMatchArray, missing: readonly string[]): readonly Unit[] {
+  const [, flags = '', limit = ''] = serverCommand.exec(page)!;
   const name = basename(file, '.ordeal.ts');
   const broken = runWith([]);
   const fixed = runWith(fix.split(' '));
@@ -142,9 +140,10 @@ const currentReleases: Unit = {
 };
 
 const libraries = [...page.matchAll(libraryEntry)];
-const entries = [...page.matchAll(entry)];
-if (entries.length + libraries.length !== page.split('\n### ').length - 1)
-  throw new Error('each section of the gallery needs a command, followed by "Fix: `…`"');
+const entries = [...page.matchAll(serverRow)];
+const testFiles = readdirSync('test/examples/gallery').filter((name) => name.includes('.ordeal.'));
+if (entries.length + libraries.length !== testFiles.length)
+  throw new Error('each test of the gallery needs a row with its fix, or a command followed by "Fix: `…`"');
 
 // One at a time: side by side, each file would compile the library and start a loader, within the others' deadlines.
 export const galleryUnits: Unit[] = [currentReleases, ...libraries.map(libraryUnit)];

@@ -166,7 +166,8 @@ export const availabilityTests: readonly DirectedTest[] = [
         ask: 'read',
         at: 2,
         until: 1,
-        // A follower that serves no reads shows its copy only by taking over.
+        // A follower that serves no reads shows its copy only by taking over. That takes another write, so a leader that
+        // resends missed entries only along with a new one passes.
         otherwise: [...gapBeforeWrite, { wait: 'exchange' }, ...promoteFollower, arrives('x', 2, [2, 3])],
       },
       ...gapBeforeWrite,

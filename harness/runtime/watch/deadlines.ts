@@ -1,4 +1,4 @@
-/** How long a user's code may take. The table in docs/reference/own-tests.md lists the same deadlines. */
+/** How long a user's code may take. The table in docs/own-tests.md lists the same deadlines. */
 import { UsageError } from '../../contract/exit.ts';
 
 export const deadlinesMs = {

@@ -5,6 +5,13 @@ import { ints } from '../bytes.ts';
 import { errno } from '../errors.ts';
 import { answer, int, pointer, text, type Caller } from './call.ts';
 
+/**
+ * The call's second argument.
+ * - `revision` returns the run's revision.
+ * - `visit` takes a place's name and `FILE:LINE`, on two lines, and the address of two integers. It stores there the milliseconds to
+ *   sleep, and how many visits may pass without a request, or -1 for all.
+ * - `omit` takes a file's name, and warns that the file has no pause points.
+ */
 const requests = { revision: 0, visit: 1, omit: 2 } as const;
 
 export function pauseRequest(caller: Caller): number {

@@ -142,7 +142,7 @@ describeDeeper('defineReplicas', function (isDeep) {
   it('passes Yjs, as the manual shows it', async () => {
     const file = 'test/examples/yjs/yjs.ordeal.ts';
     const code = readFileSync(file, 'utf8').replace(/^.*\n/, '');
-    assert.ok(readFileSync('harness/docs/simulated-tests.md', 'utf8').includes(code));
+    assert.ok(readFileSync('harness/docs/own-tests.md', 'utf8').includes(code));
     await simulated(file, { seeds: isDeep ? 10 : 1, out: folder() });
   });
 
