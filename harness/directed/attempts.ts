@@ -209,7 +209,7 @@ export class Attempts implements Director {
       ...this.options,
       patience: this.newPatience(),
       looksAgain: looksAgain(this.test),
-      endsWhenUnmet: test.level === 'none' || this.record !== undefined,
+      endsWhenUnmet: test.level === 'none',
       record: this.record,
       reliesOn: test.reliesOn,
       candidate,

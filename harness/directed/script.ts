@@ -359,7 +359,7 @@ export class Script {
     const isVoid = !isMet && this.options.situation.onUnmet(expected, operation);
     if (!isVoid) run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
     const isJudged = this.options.record !== undefined;
-    // Promises explain only the step that ends a test, so a repair without a deadline ends it too.
+    // A promise may explain a repair without a deadline too.
     const isUnrepaired = isJudged && expected.outcome === 'repair' && !operation.hasAwaitedResult;
     const hasFailed = !isMet || operation.hasWrongResult || isUnrepaired;
     if (isVoid || (hasFailed && this.options.endsWhenUnmet)) this.skipRest();

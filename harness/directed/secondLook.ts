@@ -10,6 +10,7 @@ import type { Completion } from '../generator/interpreter.ts';
 import type { OperationStep, Step } from './directedTest.ts';
 import type { LateReads } from './lateReads.ts';
 import type { RetryingOperation } from './retryingOperation.ts';
+import { agreement } from './units/steps.ts';
 
 /** The steps to follow an operation. They ask only the nodes that it could have gone to. `numbered` holds the target of each number. */
 export function secondLook(
@@ -46,8 +47,14 @@ export function closingLook(
   const retried = { ...read, at: step.at, otherwise: [] };
   if (success === undefined) return step.expect === 'repair' ? [retried] : [];
   if (!reliesOn.includes('delivered') && !reliesOn.includes('own-writes')) return [];
-  if (access !== 'proxy')
-    return [{ ...read, at: 'each', expect: 'anything', ...(access === 'log' && { isOfLog: true }) }];
+  const copies: Step = {
+    ...read,
+    at: 'each',
+    expect: 'anything',
+    ...(access === 'log' && { isOfLog: true }),
+  };
+  // A read that was sent at once came before any deadline.
+  if (access !== 'proxy') return step.isSentOnce ? [copies, agreement, copies] : [copies];
   return nodes.flatMap((node): readonly Step[] => [
     { start: 'partition', nodes: nodes.filter((other) => other !== node), mode: 'reset', as: 'look' },
     retried,

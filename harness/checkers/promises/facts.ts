@@ -136,3 +136,19 @@ export class Facts {
 export function sumOf(increments: readonly Request[]): number {
   return increments.reduce((sum, { value }) => sum + Number(value), 0);
 }
+
+/**
+ * When the group had been connected for `seconds`, between `sinceMs` and the read. The time starts again with every restart,
+ * since a node may have to learn again which of its writes are confirmed.
+ */
+export function deadlineOf(
+  read: Request,
+  group: readonly string[],
+  sinceMs: number,
+  seconds: number,
+  { faults }: Facts,
+): number | undefined {
+  const kills = faults.during({ start: sinceMs, end: read.end }).filter(({ kind }) => kind === 'kill');
+  const start = Math.max(sinceMs, ...kills.map(({ end }) => end));
+  return faults.endOfCalm(group, { start, end: read.start }, 1000 * seconds);
+}

@@ -59,15 +59,15 @@ export interface BrokenPromise extends Breach {
   readonly request: Request;
 }
 
-/** The first by the order of the rules, and then by that of the promises. Only requests from `fromIndex` on are judged. */
+/** The first by the order of the rules, and then by that of the promises. */
 export function firstBroken(
   history: readonly Op[],
   statement: Statement,
   cluster: Cluster,
-  fromIndex = 0,
+  isJudged: (request: Request) => boolean = () => true,
 ): BrokenPromise | undefined {
   const facts = new Facts(history, statement, cluster);
-  const judged = facts.requests.filter(({ operation }) => operation.invocation.index >= fromIndex);
+  const judged = facts.requests.filter(isJudged);
   const promises = Object.keys(rules).flatMap((name) =>
     statement.promises.filter(({ rule }) => rule === name),
   );

@@ -7,10 +7,9 @@ import { fieldsOf, type Json } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Op } from '../../contract/event.ts';
 import { message } from '../../contract/messages/index.ts';
-import type { Facts, Rule } from './facts.ts';
+import { deadlineOf, type Facts, type Rule } from './facts.ts';
 import { requestPhrase } from './phrases.ts';
 import type { Logs, Request } from './record.ts';
-import { deadlineOf } from './valueRules.ts';
 
 /** Follows the log files of one run. */
 export class LogRecorder {
@@ -90,6 +89,11 @@ class Log {
     const other = this.places.get(later.operation.invocation.index);
     return one !== undefined && other !== undefined && one.last < other.first;
   }
+}
+
+/** Whether the node that was read had the write in its log, even under a line that should have come before it. */
+export function hasLogged(read: Request, write: Request, facts: Facts): boolean {
+  return read.logs !== undefined && new Log(read.node, read, facts).has(write);
 }
 
 /** A write that a follower's log lacks, or two that it has the other way round. They are in the order of the leader's log. */

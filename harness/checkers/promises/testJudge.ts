@@ -6,15 +6,14 @@
  * - no step failed, but some request broke a promise.
  */
 import { fieldsOf } from '../../base/json.ts';
-import type { Op } from '../../contract/event.ts';
+import { operationsOf, type Op } from '../../contract/event.ts';
 import type { RuleName, Statement } from '../../contract/statement.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 import type { Checker } from '../checker.ts';
 import { conclude } from '../conclude.ts';
 import { expectations, expectedIn } from '../expectations.ts';
 import type { Cluster } from './facts.ts';
-import { anomalyOf, firstBroken } from './index.ts';
-import { requestsIn, searchEvents } from './record.ts';
+import { anomalyOf, firstBroken, type BrokenPromise } from './index.ts';
+import { requestsIn, searchEvents, type Request } from './record.ts';
 
 export interface JudgedTest {
   readonly level?: string;
@@ -30,29 +29,50 @@ export function testJudge(test: JudgedTest, statement: Statement, cluster: Clust
       const ops = [...history.ops()];
       const start = ops.find(({ f }) => f === searchEvents.judged);
       if (start === undefined) return ofSteps;
+      const causeAmong = (isJudged: (request: Request) => boolean): BrokenPromise | undefined => {
+        const broken = firstBroken(ops, statement, cluster, isJudged);
+        return broken !== undefined && test.reliesOn?.includes(broken.promise.rule) ? broken : undefined;
+      };
       if (ofSteps.valid === true) {
-        // A busy machine can break a promise, and a test with a level has its own checks of every request.
-        const isJudged = fieldsOf(start.value)['isVirtual'] === true && test.level === 'none';
-        const broken = isJudged ? firstBroken(ops, statement, cluster) : undefined;
+        // A busy machine can break a promise.
+        if (fieldsOf(start.value)['isVirtual'] !== true) return ofSteps;
+        // A test with a level has its own checks of every value. They take a write that never arrived for one that was merged wrongly.
+        const broken =
+          test.level === 'none' ? firstBroken(ops, statement, cluster) : causeAmong(findsNothing);
         return broken === undefined ? ofSteps : conclude([anomalyOf(broken)], ofSteps.stats);
       }
-      const fromIndex = startOfFailure(ofSteps, ops);
-      const cause = fromIndex === undefined ? undefined : firstBroken(ops, statement, cluster, fromIndex);
-      if (cause === undefined || test.reliesOn?.includes(cause.promise.rule) !== true) return ofSteps;
-      return conclude([anomalyOf(cause)], { ...ofSteps.stats, explained: 1 });
+      // A test with a level goes on after a failed step, so that one mistake does not hide the next.
+      const failures =
+        ofSteps.valid === false ? ofSteps.anomalies.map((each) => each.ops) : [unservedIn(ops)];
+      const causes = failures.map((failure) => causeAmong(isAround(failure, ops)));
+      if (causes[0] === undefined) return ofSteps;
+      const unexplained = ofSteps.anomalies.filter((_, at) => causes[at] === undefined);
+      return conclude([anomalyOf(causes[0]), ...unexplained], { ...ofSteps.stats, explained: 1 });
     },
   };
 }
 
-/**
- * The index of the last update that was acknowledged up to the step that ended the test. What broke before it cannot be the cause.
- * Undefined if another step has failed too.
- */
-function startOfFailure({ anomalies }: Verdict, history: readonly Op[]): number | undefined {
-  const failed = Math.max(...expectedIn(history).keys());
-  if (anomalies.some(({ ops }) => !ops.includes(failed))) return undefined;
-  const acknowledged = requestsIn(history)
-    .filter(({ kind, isOk }) => kind === 'update' && isOk)
-    .map(({ operation }) => operation.invocation.index);
-  return acknowledged.findLast((index) => index <= failed) ?? 0;
+function findsNothing({ kind, isOk, value }: Request): boolean {
+  return kind === 'read' && isOk && value === null;
+}
+
+/** The first step that was not served, although the test needed it. That is no anomaly by itself. */
+function unservedIn(history: readonly Op[]): readonly number[] {
+  const expected = expectedIn(history);
+  return operationsOf(history)
+    .filter(({ completion }) => completion?.type !== 'ok')
+    .map(({ invocation }) => invocation.index)
+    .filter((index) => expected.has(index) && expected.get(index)!.outcome !== 'refusal')
+    .slice(0, 1);
+}
+
+/** The requests that may show why a step failed: from the last update that was acknowledged up to it, until the next step with an expectation. */
+function isAround(ops: readonly number[], history: readonly Op[]): (request: Request) => boolean {
+  const indexOf = ({ operation }: Request): number => operation.invocation.index;
+  const steps = [...expectedIn(history).keys()];
+  const failed = Math.max(...steps.filter((index) => ops.includes(index)));
+  const acknowledged = requestsIn(history).filter(({ kind, isOk }) => kind === 'update' && isOk);
+  const start = acknowledged.map(indexOf).findLast((index) => index <= failed) ?? 0;
+  const end = Math.min(...steps.filter((index) => index > failed));
+  return (request) => indexOf(request) >= start && indexOf(request) < end;
 }

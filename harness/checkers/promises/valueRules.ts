@@ -1,7 +1,8 @@
 /** The rules about what a successful request returns. All but `clocks` judge reads. */
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import { clockFault } from '../clockOrder.ts';
-import { sumOf, type Breach, type Facts, type Rule } from './facts.ts';
+import { deadlineOf, sumOf, type Breach, type Facts, type Rule } from './facts.ts';
+import { hasLogged } from './logRule.ts';
 import { requestPhrase, shownValue } from './phrases.ts';
 import type { Request } from './record.ts';
 
@@ -50,7 +51,7 @@ export const stored: Rule = (read, { nodes, seconds }, facts) => {
   for (const write of facts.updatesBefore(read)) {
     const lacks = (each: Request): boolean => {
       if (each.start < write.end || facts.missedBy(each, [write]).length === 0) return false;
-      if (facts.copyShownBy(each) === undefined) return false;
+      if (facts.copyShownBy(each) === undefined || hasLogged(each, write, facts)) return false;
       if (seconds === undefined) return !mayLag(each, facts);
       return deadlineOf(each, facts.members, write.end, seconds, facts) !== undefined;
     };
@@ -131,22 +132,6 @@ export const clocks: Rule = (write, _, facts) => {
 /** A storage node's read route may hide what it has logged, until it knows that the write is confirmed. */
 function mayLag({ isOfLog }: Request, { data }: Facts): boolean {
   return data === 'log' && isOfLog !== true;
-}
-
-/**
- * When the group had been connected for `seconds`, between `sinceMs` and the read. The time starts again with every restart,
- * since a node may have to learn again which of its writes are confirmed.
- */
-export function deadlineOf(
-  read: Request,
-  group: readonly string[],
-  sinceMs: number,
-  seconds: number,
-  { faults }: Facts,
-): number | undefined {
-  const kills = faults.during({ start: sinceMs, end: read.end }).filter(({ kind }) => kind === 'kill');
-  const start = Math.max(sinceMs, ...kills.map(({ end }) => end));
-  return faults.endOfCalm(group, { start, end: read.start }, 1000 * seconds);
 }
 
 /** `why` is the reason for which the read had to reflect the updates. */

@@ -118,6 +118,7 @@ export const storageNodeTests: readonly DirectedTest[] = [
     ...fixedLeader,
     name: 'unlogged-write',
     mistake: message('mistake-unlogged-write'),
+    reliesOn: [...service, 'delivered', 'logged'],
     steps: [
       { ask: 'read', key: 'another', at: 1 },
       isolate([3], 'first'),

@@ -1,5 +1,5 @@
 /** Reads the symptoms of a directed test's violation from its history. Whatever is not recognized is a `wrong-result`. */
-import { expectations } from '../../checkers/expectations.ts';
+import { expectations, expectedIn } from '../../checkers/expectations.ts';
 import { recordedFaults } from '../../checkers/promises/faultTimeline.ts';
 import { requestsIn } from '../../checkers/promises/record.ts';
 import { operationsOf, type Op } from '../../contract/event.ts';
@@ -45,7 +45,8 @@ export function symptomEvidence(
   const test = directedTestNamed(name ?? '');
   if (test === undefined || results.valid === true || results.internalFailure !== undefined) return {};
   const promise = results.checkers[expectations.name]?.anomalies[0]?.promise;
-  if (promise !== undefined) return evidenceBesidePromise(promise, results, history);
+  if (promise !== undefined && results.valid === false)
+    return evidenceBesidePromise(test, promise, results, history);
   const symptoms = results.valid === false ? symptomsOf(test, results, history) : [];
   const isMet =
     !symptoms.some((symptom) => isNamedBy(test, symptom)) &&
@@ -58,24 +59,31 @@ export function symptomEvidence(
 }
 
 /**
- * The test has met its own checks if only a promise broke. One that the promise cut short has, if the program had kept that promise
+ * The test has met its own checks if only a promise broke. One that the promise or a storm cut short has, if the program had kept that promise
  * until then. Otherwise it lacks what the test builds on, and would earn its points without ever being tested.
  */
 function evidenceBesidePromise(
+  { level }: DirectedTest,
   { rule, op }: NonNullable<Anomaly['promise']>,
   results: Results,
   history: readonly Op[],
 ): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks'> {
-  const isCutShort = results.checkers[expectations.name]!.stats['explained'] !== undefined;
-  const isOnlyViolation = decidingVerdicts(results).every(
-    ([name, { valid }]) => name === expectations.name || valid !== false,
-  );
-  const isMet = isOnlyViolation && (!isCutShort || hadKept(rule, history[op]!, history));
+  const { stats, anomalies } = results.checkers[expectations.name]!;
+  const isCutShort = stats['explained'] !== undefined || results.gaps?.some(({ code }) => code === 'no-end');
+  // A value that no update accounts for fails the other checks too, and a write that never arrives fails those of a level.
+  const isOnlyViolation =
+    rule === 'written' ||
+    (rule === 'delivered' && level !== 'none') ||
+    decidingVerdicts(results).every(([name, { valid }]) => name === expectations.name || valid !== false);
+  const isMet =
+    anomalies.length === 1 && isOnlyViolation && (!isCutShort || hadKept(rule, history[op]!, history));
   return { symptoms: isCutShort ? ['incomplete'] : [], ...(isMet && { meetsOwnChecks: true }) };
 }
 
-/** Whether the run has shown any replication or, for an update that failed, that its node serves one under a fault. */
-function hadKept(rule: RuleName, { f, node, timeNs }: Op, history: readonly Op[]): boolean {
+/** Whether the run has shown any replication, an exact sum of several nodes or, for an update that failed, that its node serves one under a fault. */
+function hadKept(rule: RuleName, { f, index, node, timeNs }: Op, history: readonly Op[]): boolean {
+  if (rule === 'written')
+    return [...expectedIn(history)].some(([at, { outcome }]) => at < index && outcome === 'repair');
   const requests = requestsIn(history);
   if (rule === 'delivered') {
     // A proxy does not tell where a value came from.

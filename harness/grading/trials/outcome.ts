@@ -147,9 +147,10 @@ export function paceEvidence(test: string | undefined, history: readonly Op[]): 
   return pace === undefined ? {} : { pace };
 }
 
-/** Empty unless the run has broken a promise. */
+/** Empty unless the run has broken a promise. A verdict that rests on an assumption keeps its anomalies, but proves nothing. */
 export function promiseEvidence(results: Results): Pick<GradedTrial, 'brokenPromise'> {
-  const anomalies = decidingVerdicts(results).flatMap(([, verdict]) => verdict.anomalies);
+  const violated = decidingVerdicts(results).filter(([, { valid }]) => valid === false);
+  const anomalies = violated.flatMap(([, verdict]) => verdict.anomalies);
   const [broken] = anomalies.flatMap(({ promise }) => promise ?? []);
   return broken === undefined ? {} : { brokenPromise: { rule: broken.rule, item: broken.item } };
 }

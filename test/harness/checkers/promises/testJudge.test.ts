@@ -4,13 +4,13 @@ import { nodeBudget } from '../../../../harness/checkers/budget.ts';
 import { searchEvents } from '../../../../harness/checkers/promises/record.ts';
 import { testJudge } from '../../../../harness/checkers/promises/testJudge.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { Results } from '../../../../harness/contract/results.ts';
+import type { GapCode, Results } from '../../../../harness/contract/results.ts';
 import type { Statement } from '../../../../harness/contract/statement.ts';
 import { directedTestNamed } from '../../../../harness/directed/index.ts';
 import { symptomEvidence } from '../../../../harness/grading/scoring/symptoms.ts';
 import { promiseEvidence } from '../../../../harness/grading/trials/outcome.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
-import { fault, historyOf, members, read, write, type Part } from './timedHistory.ts';
+import { add, fault, historyOf, members, read, write, type Part } from './timedHistory.ts';
 
 const statement: Statement = {
   deadlines: [],
@@ -27,16 +27,26 @@ interface Given {
   readonly failed?: readonly [at: number, outcome: string];
   readonly isVirtual?: boolean;
   readonly test?: string;
+  readonly stated?: Statement;
+  /** When an earlier step was sent, which found what it was waiting for. */
+  readonly repairedAt?: number;
+  /** Another check fails too. */
+  readonly failsOther?: true;
+  /** The violation rests on an assumption. */
+  readonly isAssumed?: true;
+  readonly gaps?: readonly { readonly code: GapCode }[];
 }
 
-function historyWith(parts: readonly Part[], { failed, isVirtual = true }: Given): readonly Op[] {
+function historyWith(parts: readonly Part[], { failed, repairedAt, isVirtual = true }: Given): readonly Op[] {
   const history = historyOf(parts);
-  const op = history.find(
-    ({ type, timeNs }) => type === 'invoke' && timeNs === (failed?.[0] ?? 0) * 1e9,
-  )?.index;
+  const expected = (at: number, outcome: string, value: number) => {
+    const op = history.find(({ type, timeNs }) => type === 'invoke' && timeNs === at * 1e9)!.index;
+    return { f: 'expected', value: { op, outcome, since: '', value } };
+  };
   const events = [
     { f: searchEvents.judged, value: { isVirtual } },
-    ...(failed ? [{ f: 'expected', value: { op, outcome: failed[1], since: '', value: 2 } }] : []),
+    ...(repairedAt === undefined ? [] : [expected(repairedAt, 'repair', 1)]),
+    ...(failed ? [expected(...failed, 2)] : []),
   ];
   const common = { process: 'nemesis', type: 'info', timeNs: 999e9 };
   return [
@@ -47,12 +57,18 @@ function historyWith(parts: readonly Part[], { failed, isVirtual = true }: Given
 
 /** The item of the broken promise or else the anomaly, and whether the test has met its own checks. */
 function foundIn(parts: readonly Part[], given: Given = {}): string {
-  const { test = 'later-write-wins' } = given;
+  const { test = 'later-write-wins', stated = statement } = given;
   const history = historyWith(parts, given);
-  const judge = testJudge(directedTestNamed(test)!, statement, { members, options: {} });
+  const judge = testJudge(directedTestNamed(test)!, stated, { members, options: {} });
   const verdict = judge.check(History.of(history), nodeBudget(1));
   if (verdict.valid === true) return 'nothing';
-  const results = { valid: verdict.valid, checkers: { expectations: verdict } } as unknown as Results;
+  const valid = given.isAssumed ? 'unknown' : verdict.valid;
+  const other = given.failsOther && { other: { valid: false, anomalies: [] } };
+  const results = {
+    valid,
+    gaps: given.gaps,
+    checkers: { expectations: { ...verdict, valid }, ...other },
+  } as unknown as Results;
   const found = promiseEvidence(results).brokenPromise?.item ?? verdict.anomalies[0]?.kind ?? 'unknown';
   return symptomEvidence(test, results, history).meetsOwnChecks ? `${found}, met` : found;
 }
@@ -64,10 +80,56 @@ describe("a unit's test with a statement", () => {
   const refused = [...replicated, isolated, write(8, 'n1', 2, { fails: true })];
   const unrepaired = { failed: [20, 'repair'] } as const;
   const unserved = { failed: [8, 'answer'] } as const;
+  const countedTwice = [add(1, 'n1', 1), read(2, 'n2', 1), add(3, 'n1', 1), read(20, 'n2', 3)];
+  const ofSum: Given = {
+    ...unrepaired,
+    test: 'increments-add-up',
+    stated: { ...statement, data: 'counter', promises: [{ rule: 'written', item: 'once' }] },
+    failsOther: true,
+  };
+  const loggedAs = (n3: readonly number[]): readonly Part[] => [
+    write(1, 'n1', 1),
+    write(2, 'n1', 2),
+    read(3, 'n2', 1, { isOfLog: true, logs: { n1: [0, 3], n2: [0] } }),
+    read(4, 'n3', 1, { isOfLog: true, logs: { n3 } }),
+    read(20, 'n3', 1, { isOfLog: true, logs: {} }),
+  ];
+  const ofLogs: Given = {
+    failed: [4, 'repair'],
+    test: 'unlogged-write',
+    stated: {
+      ...statement,
+      data: 'log',
+      promises: [{ rule: 'stored', item: 'minimum' }, statement.promises[2]!],
+    },
+  };
   const rows: readonly (readonly [string, readonly Part[], Given, string])[] = [
     ['finds a promise that breaks between its steps', late, {}, 'agrees, met'],
+    ['finds none if the violation rests on an assumption', late, { isAssumed: true }, 'broken-promise'],
+    ['is not met if another check fails too', late, { failsOther: true }, 'agrees'],
+    [
+      'is met if that is because of a sum that is too high',
+      countedTwice,
+      { ...ofSum, repairedAt: 2 },
+      'once, met',
+    ],
+    [
+      'has shown nothing if a storm came before any right sum',
+      countedTwice,
+      { stated: ofSum.stated!, gaps: [{ code: 'no-end' }] },
+      'once',
+    ],
+    ['has shown nothing if no sum was right before', countedTwice, ofSum, 'once'],
+    ['takes a write for stored that was logged out of order', loggedAs([3, 0]), ofLogs, 'agrees, met'],
+    ['does not if it was not logged', loggedAs([0]), ofLogs, 'not-repaired'],
     ['leaves such a promise alone on real processes', late, { isVirtual: false }, 'nothing'],
     ['leaves it alone if it checks a level', late, { test: 'conflicts-settle' }, 'nothing'],
+    [
+      'still finds a write that never arrived, which explains the other checks',
+      [...replicated, read(20, 'n3', null)],
+      { test: 'conflicts-settle', failsOther: true },
+      'agrees, met',
+    ],
     ['puts a failed step down to a promise that it relies on', late, unrepaired, 'agrees, met'],
     ['does so on real processes too', late, { ...unrepaired, isVirtual: false }, 'agrees, met'],
     ['does not for its own subject', late, { ...unrepaired, test: 'agrees-in-time' }, 'not-repaired'],
@@ -90,7 +152,14 @@ describe("a unit's test with a statement", () => {
       'agrees',
     ],
     ['has shown nothing if no update is served under a fault', refused, unserved, 'alone'],
-    ['is met if one was', [...refused, write(6, 'n1', 3)], unserved, 'alone, met'],
+    ['explains a step that only prepared it', refused, { failed: [8, 'done'] }, 'alone'],
+    [
+      'goes on after such a step if it checks a level, and is not met by a later failure',
+      [...refused, write(6, 'n1', 3), write(9, 'n2', 4), read(10, 'n2', 4)],
+      { ...unserved, repairedAt: 10, test: 'conflicts-settle' },
+      'alone',
+    ],
+    ['is met if an update was served under a fault', [...refused, write(6, 'n1', 3)], unserved, 'alone, met'],
     [
       'judges no value once a node has been erased',
       [...late, fault('kill', 4, 5, { nodes: ['n2'], mode: 'erase' })],

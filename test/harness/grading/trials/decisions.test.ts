@@ -76,6 +76,12 @@ describe('the grade of a directed test', () => {
       held,
       'withheld, sim undecided',
     ],
+    [
+      'is lost by a violation that came before a storm',
+      (task) => ({ ...stale(task), storm: 'a storm' }),
+      held,
+      'failed, sim violated',
+    ],
     ['is left to real processes if they are much faster', costly, held, 'passed, process held'],
     ['is simulated at any cost if they cannot be set up', costly, notSetUp, 'passed, sim held'],
   ]);

@@ -151,3 +151,30 @@ describe('the search of a counter whose nodes exit after a few seconds', () => {
     );
   });
 });
+
+describe('the search of a counter that exits just after it has returned too much', () => {
+  const folder = temporaryFolder();
+
+  it('charges the promise that broke first', async function () {
+    needs(this, missingProgram('python3'));
+    const unit = builtInUnitFolder('g-counter');
+    // The test of the item makes only one increment.
+    const overcounts = below(
+      'def value(request):',
+      '    if sum(map(bool, counts)) > 1:',
+      '        threading.Timer(0.001, __import__("os")._exit, [3]).start()',
+      '        return 200, {"value": 1000000}',
+    );
+    const sources = overcounts(unitSources(unit, 'solution'));
+    const program = writeUnitProgram(unit, { name: 'ana', sources }, folder());
+    const items: Rubric['items'] = [{ ...item, id: 'once', promises: [{ rule: 'written' }] }];
+    const [graded] = await gradeFolders([program], { ...rubric, items }, folder(), { jobs: 1 });
+    const { status, why = '', trials } = graded!.items[0]!;
+    const { brokenPromise, evidence = '' } = trials.at(-1)!;
+    assert.deepEqual([status, brokenPromise?.rule], ['failed', 'written'], textIn(why, 'en'));
+    assert.match(
+      readFileSync(join(folder(), 'grades', evidence, 'results.json'), 'utf8'),
+      /"kind":\s*"crash"/,
+    );
+  });
+});
