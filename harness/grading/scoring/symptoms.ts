@@ -70,11 +70,13 @@ function evidenceBesidePromise(
 ): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks'> {
   const { stats, anomalies } = results.checkers[expectations.name]!;
   const isCutShort = stats['explained'] !== undefined || results.gaps?.some(({ code }) => code === 'no-end');
+  const others = decidingVerdicts(results).filter(([name]) => name !== expectations.name);
+  const hasLevel = level !== 'none';
   // A value that no update accounts for fails the other checks too, and a write that never arrives fails those of a level.
+  const explainsOthers = rule === 'written' || (rule === 'delivered' && hasLevel);
+  // A level that could not be checked may hide a worse mistake.
   const isOnlyViolation =
-    rule === 'written' ||
-    (rule === 'delivered' && level !== 'none') ||
-    decidingVerdicts(results).every(([name, { valid }]) => name === expectations.name || valid !== false);
+    explainsOthers || others.every(([, { valid }]) => (hasLevel ? valid === true : valid !== false));
   const isMet =
     anomalies.length === 1 && isOnlyViolation && (!isCutShort || hadKept(rule, history[op]!, history));
   return { symptoms: isCutShort ? ['incomplete'] : [], ...(isMet && { meetsOwnChecks: true }) };

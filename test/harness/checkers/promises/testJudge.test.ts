@@ -30,8 +30,8 @@ interface Given {
   readonly stated?: Statement;
   /** When an earlier step was sent, which found what it was waiting for. */
   readonly repairedAt?: number;
-  /** Another check fails too. */
-  readonly failsOther?: true;
+  /** The verdict of another check. */
+  readonly other?: false | 'unknown';
   /** The violation rests on an assumption. */
   readonly isAssumed?: true;
   readonly gaps?: readonly { readonly code: GapCode }[];
@@ -63,7 +63,7 @@ function foundIn(parts: readonly Part[], given: Given = {}): string {
   const verdict = judge.check(History.of(history), nodeBudget(1));
   if (verdict.valid === true) return 'nothing';
   const valid = given.isAssumed ? 'unknown' : verdict.valid;
-  const other = given.failsOther && { other: { valid: false, anomalies: [] } };
+  const other = given.other !== undefined && { other: { valid: given.other, anomalies: [] } };
   const results = {
     valid,
     gaps: given.gaps,
@@ -85,7 +85,7 @@ describe("a unit's test with a statement", () => {
     ...unrepaired,
     test: 'increments-add-up',
     stated: { ...statement, data: 'counter', promises: [{ rule: 'written', item: 'once' }] },
-    failsOther: true,
+    other: false,
   };
   const loggedAs = (n3: readonly number[]): readonly Part[] => [
     write(1, 'n1', 1),
@@ -106,7 +106,7 @@ describe("a unit's test with a statement", () => {
   const rows: readonly (readonly [string, readonly Part[], Given, string])[] = [
     ['finds a promise that breaks between its steps', late, {}, 'agrees, met'],
     ['finds none if the violation rests on an assumption', late, { isAssumed: true }, 'broken-promise'],
-    ['is not met if another check fails too', late, { failsOther: true }, 'agrees'],
+    ['is not met if another check fails too', late, { other: false }, 'agrees'],
     [
       'is met if that is because of a sum that is too high',
       countedTwice,
@@ -127,7 +127,7 @@ describe("a unit's test with a statement", () => {
     [
       'still finds a write that never arrived, which explains the other checks',
       [...replicated, read(20, 'n3', null)],
-      { test: 'conflicts-settle', failsOther: true },
+      { test: 'conflicts-settle', other: false },
       'agrees, met',
     ],
     ['puts a failed step down to a promise that it relies on', late, unrepaired, 'agrees, met'],
@@ -157,6 +157,12 @@ describe("a unit's test with a statement", () => {
       'goes on after such a step if it checks a level, and is not met by a later failure',
       [...refused, write(6, 'n1', 3), write(9, 'n2', 4), read(10, 'n2', 4)],
       { ...unserved, repairedAt: 10, test: 'conflicts-settle' },
+      'alone',
+    ],
+    [
+      'is not met if its level stays unknown',
+      [...refused, write(6, 'n1', 3)],
+      { ...unserved, test: 'conflicts-settle', other: 'unknown' },
       'alone',
     ],
     ['is met if an update was served under a fault', [...refused, write(6, 'n1', 3)], unserved, 'alone, met'],
