@@ -53,7 +53,8 @@ export function outsideSignalOf(ending: Ending): string | undefined {
 /** For one of Ordeal's processes that it has not killed itself. Undefined if it ended in another way. */
 export function workerKilled(code: number | null, name: string | null): WorkerKilled | undefined {
   const ending: Ending = name === null ? { kind: 'exit', code: code ?? 0 } : { kind: 'signal', signal: name };
-  const signal = outsideSignalOf(ending);
+  // A worker ignores a hang-up, but not while it is still loading.
+  const signal = name === 'SIGHUP' ? name : outsideSignalOf(ending);
   return signal === undefined ? undefined : { kind: 'worker-killed', signal };
 }
 

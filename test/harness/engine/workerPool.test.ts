@@ -63,6 +63,10 @@ describe('a pool of workers', () => {
       assert.equal(await resultOf(dies, passes), 'pass');
     });
 
+    it('repeats the task of a worker that did not ignore a hang-up yet', async () => {
+      assert.equal(await resultOf(`process.kill(process.pid, 'SIGHUP')`, passes), 'pass');
+    });
+
     it('repeats a task whose guest was killed', async () => {
       assert.equal(await resultOf(losesGuest(5), passes), 'pass');
     });
