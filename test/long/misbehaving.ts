@@ -1,15 +1,18 @@
 /** Units for the tests of `unitProcess.ts`. */
 import { spawn } from 'node:child_process';
-import { availableParallelism } from 'node:os';
+import { mkdtempSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Outcome, Unit } from './unit.ts';
 
-/** It starts a process in a group of its own, as the commands of real units do. */
+/** It makes a temporary folder, and starts a process in a group of its own, as the commands of real units do. */
 function leavingProcess(name: string, end: () => Outcome): Unit {
   return {
     name,
     seconds: 1,
     run: () => {
-      const args = ['-e', 'setInterval(() => {}, 1000)', `left-by-${process.ppid}`];
+      const folder = mkdtempSync(join(tmpdir(), 'unit-'));
+      const args = ['-e', 'setInterval(() => {}, 1000)', `left-by-${process.ppid}`, folder];
       spawn(process.execPath, args, { detached: true, stdio: 'ignore' });
       return Promise.resolve(end());
     },

@@ -1,13 +1,14 @@
-/** However a unit ends, nothing of it keeps running. */
+/** However a unit ends, nothing of it keeps running, and its temporary folders are gone. */
 import assert from 'node:assert/strict';
-import { processesWith } from '../e2e/processes.ts';
+import { existsSync } from 'node:fs';
+import { processesWith, type FoundProcess } from '../e2e/processes.ts';
 import { eventually } from '../eventually.ts';
 import { missingProgram, needs } from '../programs.ts';
 import { blocking, crashing, passing, pinned } from './misbehaving.ts';
 import { executorFor, type Execute } from './unitProcess.ts';
 
 describe('the process of a unit', () => {
-  const leftBehind = (): readonly unknown[] => processesWith(`left-by-${process.pid}`);
+  const leftBehind = (): readonly FoundProcess[] => processesWith(`left-by-${process.pid}`);
   const never = new AbortController().signal;
   let execute: Execute;
   before(async () => {
@@ -33,7 +34,10 @@ describe('the process of a unit', () => {
     const stop = new AbortController();
     const outcome = execute(blocking, stop.signal);
     await eventually('the unit has started a process', () => leftBehind().length > 0);
+    const [, folder = ''] = /left-by-\d+ (\S+)/.exec(leftBehind()[0]!.commandLine) ?? [];
+    assert.ok(existsSync(folder));
     stop.abort();
     assert.equal(await outcome, undefined);
+    assert.ok(!existsSync(folder));
   });
 });

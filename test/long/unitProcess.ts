@@ -4,8 +4,10 @@
  */
 import { fork } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { compiled, sourceFolders } from '../../harness/build/compiled.js';
+import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { CorePool, onCore } from '../suite/cores.ts';
 import { endProcesses } from './endProcesses.ts';
 import type { Kind, Outcome, Unit } from './unit.ts';
@@ -24,23 +26,33 @@ export async function executorFor(kinds: readonly Kind[]): Promise<Execute> {
   return (unit, stop) => {
     const { module } = kinds.find(({ units }) => units.includes(unit))!;
     const runOn = (core?: number): Promise<Outcome | undefined> =>
-      runInProcess(compiledPath(mainFile), [compiledPath(module), unit.name], core, stop);
+      // A unit that is stopped cannot remove its own folders. The name is short, for the sake of sockets' paths.
+      withTemporaryFolder('ol-', (temporary) =>
+        runInProcess(compiledPath(mainFile), [compiledPath(module), unit.name], { core, temporary }, stop),
+      );
     return unit.isPinned ? cores.withCore(runOn) : runOn();
   };
+}
+
+interface Place {
+  readonly core: number | undefined;
+  readonly temporary: string;
 }
 
 async function runInProcess(
   program: string,
   args: readonly string[],
-  core: number | undefined,
+  { core, temporary }: Place,
   stop: AbortSignal,
 ): Promise<Outcome | undefined> {
+  // Like the system's own, since databases and sandboxes run as other users.
+  chmodSync(temporary, 0o1777);
   const mark = randomUUID();
   // Detached, it does not get the terminal's Ctrl-C, which would look like a failure of the unit.
   const child = fork(program, [...args, mark], {
     ...onCore(core),
     // As in a lane (suite/laneMain.ts), Node need not parse certificates at every start.
-    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, LONG_TEST_MARK: mark },
+    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, LONG_TEST_MARK: mark, TMPDIR: temporary },
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     detached: true,
   });
