@@ -134,7 +134,7 @@ const since = {
   'lasting-storms': 4,
   /** A search records a storage node's log files (checkers/promises/logRule.ts), and `wrong-role` reads them despite a read route. */
   'recorded-logs': 4,
-  /** A small run of a search ends with faults that strike a repair (directed/search/repairEpisode.ts). */
+  /** A small run of a search ends with faults and writes that strike a repair (directed/search/drawRun.ts). */
   'interrupted-repairs': 4,
   /** A unit's test that is given a statement records what its promises need (directed/promiseRecord.ts). */
   'judged-unit-tests': 4,

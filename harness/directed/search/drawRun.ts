@@ -21,6 +21,7 @@ import { LateMessageEpisode } from './lateMessageEpisode.ts';
 import { MixedEpisode } from './mixedEpisode.ts';
 import { OverlaidEpisode, type Overlay } from './overlaidEpisode.ts';
 import { OverlapEpisode } from './overlapEpisode.ts';
+import { ReadRepairEpisode } from './readRepairEpisode.ts';
 import { RepairEpisode } from './repairEpisode.ts';
 import { fitsSearch } from './testExcerpt.ts';
 
@@ -42,7 +43,11 @@ export function drawRun(
   const turn = seed - sizedRunsBefore;
   const run = smallRun(statement, layout, turn, prng);
   if (!applies('interrupted-repairs', revision)) return run;
-  return withinSizes([new RepairEpisode('f', statement, layout, prng.fork('repair'))], statement, run);
+  const repairs = [
+    new RepairEpisode('f', statement, layout, prng.fork('repair')),
+    new ReadRepairEpisode('g', statement, layout, prng.fork('read-repair')),
+  ];
+  return withinSizes(repairs, statement, run);
 }
 
 /** The run for real processes, which no seed could repeat. The statement has no faults. */

@@ -14,6 +14,7 @@ import { Clients } from '../../../harness/directed/search/drawRequests.ts';
 import { drawOverlappingRun, drawRun } from '../../../harness/directed/search/drawRun.ts';
 import type { Strike } from '../../../harness/directed/search/faultPlan.ts';
 import { OverlaidEpisode } from '../../../harness/directed/search/overlaidEpisode.ts';
+import { ReadRepairEpisode } from '../../../harness/directed/search/readRepairEpisode.ts';
 import { RepairEpisode } from '../../../harness/directed/search/repairEpisode.ts';
 import { TestExcerpt } from '../../../harness/directed/search/testExcerpt.ts';
 import { planTest } from '../../../harness/engine/planTest.ts';
@@ -130,6 +131,32 @@ describe('an episode whose delays join each other', () => {
   it('adds them up only if a cut could hold a message for as long', () => {
     assert.equal(mostDelaysAtOnce(['slow']), 1);
     assert(mostDelaysAtOnce(['slow', 'partition']) >= 3);
+  });
+});
+
+describe('an episode that strikes read repairs', () => {
+  const episodeOf = (conditions: Partial<Statement>): readonly SearchAction[] => [
+    ...new ReadRepairEpisode('k', { ...common, ...conditions }, layout, createPrng(1)).actions(),
+  ];
+
+  it('overlaps a read and a write of each key that a node has missed, as soon as it returns', () => {
+    const episode = episodeOf({ faults: ['partition', 'slow'] });
+    const [cut, healed, calm] = changesIn(episode).map((change) => episode.indexOf(change));
+    const missed = requestsIn(episode.slice(cut, healed)).map(({ key }) => key);
+    const races = episode.slice(healed! + 1, calm).map((action) => {
+      if ('send' in action) return `${action.send} ${action.key}`;
+      return 'wait' in action && action.wait === 'answers' ? 'answers' : 'gap';
+    });
+    assert.equal(new Set(missed).size, 5);
+    assert.deepEqual(
+      races,
+      missed.flatMap((key) => [`read ${key}`, 'gap', `write ${key}`, 'answers']),
+    );
+  });
+
+  it('is left out where reads ask no other node, or no node may be cut off', () => {
+    assert.deepEqual(episodeOf({ data: 'counter', faults: ['partition'] }), []);
+    assert.deepEqual(episodeOf({ faults: ['pause', 'slow'] }), []);
   });
 });
 
