@@ -8,7 +8,8 @@ import { missingProgram, needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
 
 const example = 'test/examples/job-queue';
-const page = readFileSync('harness/docs/own-assignment.md', 'utf8');
+// The section on teams' own protocols is about a download that the example lacks.
+const [page] = readFileSync('harness/docs/own-assignment.md', 'utf8').split('\n## Teams with');
 const blocks = [...page.matchAll(/^```(\w*)\n([^]*?)^```/gm)];
 const blocksIn = (language: string) =>
   blocks.filter(([, name]) => name === language).map(([, , text]) => text);
@@ -36,8 +37,8 @@ describe("the page on a teacher's own assignment", () => {
       assert.equal(code, 0, stdout + stderr);
       outputs.push(stdout);
     }
-    assert.match(outputs[0], /10 of 10/);
-    assert.match(outputs[3], /ana.*10 of 10[^]*ben.*6 of 10/);
+    assert.match(outputs[1], /10 of 10/);
+    assert.match(outputs[0], /ana.*10 of 10[^]*ben.*6 of 10/);
 
     const handedOut = readdirSync(join(folder(), 'handout'));
     const candidates = ['course.py', 'tests.mjs', 'hidden.mjs', 'solution'];
@@ -47,7 +48,7 @@ describe("the page on a teacher's own assignment", () => {
     );
 
     const report = readFileSync(join(folder(), 'grades/submissions/ben/report.html'), 'utf8');
-    for (const line of blocksIn('').at(-1)!.trim().split('\n'))
+    for (const line of blocksIn('')[0].trim().split('\n'))
       assert(report.includes(line.replaceAll(/^Step \d: |\.$/g, '').replaceAll('"', '&quot;')), line);
     assert.match(report, /<svg[^]*POST \/add → 201[^]*--test tests\.mjs:survivesRestart/);
   });
