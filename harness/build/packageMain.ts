@@ -73,6 +73,8 @@ async function writeLibraryMetadata(): Promise<void> {
   await fs.outputJson('dist/package.json', Object.fromEntries(entries), { spaces: 2 });
   await fs.copy('LICENSE', 'dist/LICENSE');
   // The pages that the manual links to are not in this package.
-  const manual = await fs.readFile('harness/docs/library.md', 'utf8');
+  const page = await fs.readFile('harness/docs/checking.md', 'utf8');
+  const section = page.slice(page.indexOf('## Using Ordeal as a library'), page.indexOf('\n## Limits'));
+  const manual = section.replaceAll(/^#/gm, '');
   await fs.writeFile('dist/README.md', manual.replaceAll(/\[([^\]]+)\]\([^)]+\)/g, '$1'));
 }

@@ -379,7 +379,7 @@ describe('the installed package', () => {
 });
 
 /** The example programs in the library's manual. */
-const shown = [...readFileSync('harness/docs/library.md', 'utf8').matchAll(/```js\n([\s\S]*?)```/g)].map(
+const shown = [...readFileSync('harness/docs/checking.md', 'utf8').matchAll(/```js\n([\s\S]*?)```/g)].map(
   ([, program = '']) => program,
 );
 

@@ -1,6 +1,6 @@
 /**
  * Presents a submission as a `System`, so that plans, verdicts and repro commands need no special case. It is built up from what
- * the manifest states, and from what the manual says that its `model` means (docs/reference/programs.md). Whatever else is true
+ * the manifest states, and from what the manual says that its `model` means (docs/your-program.md). Whatever else is true
  * of the reference model stays with that. Pure.
  */
 import type { Claim } from '../../contract/claim.ts';
