@@ -11,6 +11,7 @@ import type { Symptom } from '../../contract/symptom.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 import { looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
+import { service } from '../../directed/units/outages.ts';
 import { isUnreadUpdate } from '../../results/evidence/updates.ts';
 import { decidingVerdicts } from '../../results/standing.ts';
 import { isRead, isSuccess, sourceOf, type Success } from './operations.ts';
@@ -82,23 +83,21 @@ function evidenceBesidePromise(
   return { symptoms: isCutShort ? ['incomplete'] : [], ...(isMet && { meetsOwnChecks: true }) };
 }
 
-/** Whether the run has shown any replication, an exact sum of several nodes or, for an update that failed, that its node serves one under a fault. */
+/** Whether the run has shown any replication, an exact sum of several nodes or, for a request that failed, that its node serves one under a fault. */
 function hadKept(rule: RuleName, { f, index, node, timeNs }: Op, history: readonly Op[]): boolean {
   if (rule === 'written')
     return [...expectedIn(history)].some(([at, { outcome }]) => at < index && outcome === 'repair');
   const requests = requestsIn(history);
-  if (rule === 'delivered') {
-    // A proxy does not tell where a value came from.
-    const isBehindProxy = requests.every((each) => each.node === node);
-    return isBehindProxy || hasReplicated(operationsOf(history).filter(isSuccess));
-  }
-  if (f === 'read') return true;
+  // A proxy does not tell where a value came from, or which node failed.
+  if (f === 'read' && requests.every((each) => each.node === node)) return true;
+  if (rule === 'delivered' || rule === 'fresh') return hasReplicated(operationsOf(history).filter(isSuccess));
+  if (!service.includes(rule)) return true;
   const outages = recordedFaults(history).filter(({ kind }) => kind !== 'clock' && kind !== 'slow');
   // To wait too long for a silent peer is not to depend on it.
   const isRefusedAtOnce = outages.some(({ mode, end }) => mode === 'reset' && end > timeNs / 1e6);
   if (rule === 'answered' && !isRefusedAtOnce) return true;
   return requests
-    .filter((each) => each.kind === 'update' && each.isOk && each.node === node)
+    .filter((each) => each.operation.invocation.f === f && each.isOk && each.node === node)
     .some(({ start, end }) => outages.some((fault) => fault.start <= start && fault.end >= end));
 }
 

@@ -78,6 +78,7 @@ describe("a unit's test with a statement", () => {
   const late = [...replicated, write(3, 'n1', 2), read(20, 'n2', 1)];
   const isolated = fault('partition', 5, 99, { nodes: ['n1'], mode: 'reset' });
   const refused = [...replicated, isolated, write(8, 'n1', 2, { fails: true })];
+  const unread = [...replicated, isolated, read(8, 'n1', null, { fails: true })];
   const unrepaired = { failed: [20, 'repair'] } as const;
   const unserved = { failed: [8, 'answer'] } as const;
   const countedTwice = [add(1, 'n1', 1), read(2, 'n2', 1), add(3, 'n1', 1), read(20, 'n2', 3)];
@@ -152,6 +153,18 @@ describe("a unit's test with a statement", () => {
       'agrees',
     ],
     ['has shown nothing if no update is served under a fault', refused, unserved, 'alone'],
+    ['has shown nothing if no read is', unread, unserved, 'alone'],
+    ['is met if a read was served under a fault', [...unread, read(6, 'n1', 1)], unserved, 'alone, met'],
+    [
+      'has shown nothing about read repair if a quorum misses every write',
+      [write(3, 'n1', 2), read(20, 'n2', null)],
+      {
+        ...unrepaired,
+        test: 'read-repairs-copies',
+        stated: { ...statement, promises: [{ rule: 'fresh', item: 'reads' }] },
+      },
+      'reads',
+    ],
     ['explains a step that only prepared it', refused, { failed: [8, 'done'] }, 'alone'],
     [
       'goes on after such a step if it checks a level, and is not met by a later failure',
