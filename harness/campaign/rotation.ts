@@ -138,7 +138,10 @@ function hasElections({ description }: Planned): boolean {
   return description.leadership.value === 'elected';
 }
 
-/** By the finds per CPU second in harness/docs/reference/measurements.md. With 0, rounds get one turn like any other profile. */
+/**
+ * By `bench-sim --first-failure --profile all`: in Raft, rounds find 2.1 bugs per CPU second and the other profiles together 0.9.
+ * Without elections, they do about as well as the others. With 0, rounds get one turn like any other profile.
+ */
 function roundsPerTimedSeed(planned: Planned): number {
   if (hasElections(planned)) return 3;
   return planned.target.isSimulatable ? 1 : 0;

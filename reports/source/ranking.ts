@@ -16,7 +16,7 @@ export interface RankedFunction {
   readonly places: readonly Place[];
 }
 
-/** Chosen on half of the known mistakes (harness/docs/reference/measurements.md). */
+/** Chosen on half of the known mistakes (harness/docs/measurements.md). */
 const weights: Readonly<Record<Occasion['kind'], number>> = {
   silence: 1.5,
   change: 1.5,

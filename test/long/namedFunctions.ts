@@ -13,7 +13,7 @@ import { programsOf } from '../harness/grading/calibration/knownMistakes.ts';
 import { missingFor, pathFor, writeHandIn } from '../harness/grading/units/handIn.ts';
 import { pooled, type Outcome, type Unit } from './unit.ts';
 
-/** A little below the measured share (harness/docs/reference/measurements.md). */
+/** A little below the measured share (harness/docs/measurements.md). */
 const shareMin = 0.65;
 
 /** By `file name`, the lines of each Python function without those of the functions in it. The top level has an empty name. */

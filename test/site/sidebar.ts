@@ -1,14 +1,15 @@
-/** The site's sidebar, which repeats the manual's index: a group for each heading, and the first link of each list item. */
+/** The site's sidebar, which repeats the README's list of pages: a group for each heading under "Manual", with its links. */
 
 interface Group {
   readonly text: string;
   readonly items: readonly { readonly text: string; readonly link: string }[];
 }
 
-export function sidebarOf(index: string): readonly Group[] {
-  const [, ...sections] = index.split(/^## /m);
+export function sidebarOf(readme: string): readonly Group[] {
+  const [, list = ''] = readme.split(/^## Manual$/m);
+  const [, ...sections] = list.split(/^### /m);
   return sections.map((section) => {
-    const links = [...section.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)];
+    const links = [...section.matchAll(/\[(.+?)\]\((.+?)\)/g)];
     return {
       text: section.slice(0, section.indexOf('\n')),
       items: links.map(([, text = '', link = '']) => ({ text, link })),

@@ -10,10 +10,10 @@ describe('the site', () => {
   const folder = temporaryFolder();
 
   it('has every page of the manual in its sidebar, once', () => {
-    const index = String(sitePages().get('manual/index.md'));
-    const links = sidebarOf(index).flatMap(({ items }) => items.map(({ link }) => link));
-    const pages = readdirSync('harness/docs', { recursive: true, encoding: 'utf8' }).filter(
-      (name) => name.endsWith('.md') && name !== 'README.md',
+    const readme = String(sitePages().get('index.md'));
+    const links = sidebarOf(readme).flatMap(({ items }) => items.map(({ link }) => link));
+    const pages = readdirSync('harness/docs', { recursive: true, encoding: 'utf8' }).filter((name) =>
+      name.endsWith('.md'),
     );
     assert.deepEqual(links.sort(), pages.map((name) => `/manual/${name}`).sort());
   });

@@ -71,10 +71,10 @@ export default {
     file.endsWith('.es.html') ? html.replace('lang="en-US"', 'lang="es"') : html,
   themeConfig: {
     nav: [
-      { text: 'Manual', link: '/manual/' },
+      { text: 'Manual', link: '/#manual' },
       { text: 'Playground', link: '/playground.html', target: '_self' },
     ],
-    sidebar: sidebarOf(readFileSync('pages/manual/index.md', 'utf8')),
+    sidebar: sidebarOf(readFileSync('pages/index.md', 'utf8')),
     outline: [2, 3],
     search: { provider: 'local', options: { detailedView: true, _render: searchedHtml } },
   },

@@ -36,7 +36,7 @@ function selfCommand(name: string, description: string, ...examples: readonly st
     .option('--json', 'print the results as JSON')
     .addHelpText(
       'after',
-      `\nExamples:\n${lines.join('\n')}\n\nMethod and results: harness/docs/performance.md`,
+      `\nExamples:\n${lines.join('\n')}\n\nMethod and results: harness/docs/measurements.md`,
     );
 }
 

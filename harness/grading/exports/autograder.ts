@@ -11,7 +11,7 @@ import { starterPaths, starterRubric } from './starterCheck.ts';
 
 /** Gradescope's default. A run that exceeds its timeout scores 0. */
 export const defaultTimeoutSeconds = 600;
-/** As Gradescope's settings name it. docs/reference/measurements.md has the measurement. */
+/** As Gradescope's settings name it. docs/measurements.md has the measurement. */
 export const containerSize = '2.0 CPU, 3.0GB RAM';
 /** Time to start the container, stop the last trial and write the results. */
 const marginSeconds = 60;

@@ -1,5 +1,5 @@
 /**
- * Prints the rows of the manual's table of costs (docs/performance.md), for the named rubrics or else for all.
+ * Prints the rows of the manual's table of costs (docs/measurements.md), for the named rubrics or else for all.
  *
  *     npx tsx test/harness/grading/rubricCosts.ts [RUBRIC...]
  *

@@ -6,6 +6,9 @@
  *
  * A program is a submission's folder, `python:MISTAKE` from the catalogue, or `bugs` for each planted bug of the reference model.
  * A run is the name of a test, a seed such as `1003`, or `seeds` for all seeds. With `--first`, a program ends at its first catch.
+ *
+ * Why the rubric keeps all its runs: the five runs that catch 13 of the bugs catch only 6 of the other 13. The last eight seeds make
+ * 13 % of the calls, but a Raft in Python that truncates its log back to its commit index passed every seed but the twentieth.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -3,8 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { benchCases } from '../../../../harness/selfbench/checkers/cases.ts';
 
-const pages = ['harness/docs/performance.md', 'harness/docs/reference/measurements.md'];
-const page = pages.map((file) => readFileSync(file, 'utf8')).join('');
+const page = readFileSync('harness/docs/measurements.md', 'utf8');
 
 /** Maps the first column to the second one, in milliseconds. */
 const times = new Map(
