@@ -83,7 +83,7 @@ function evidenceBesidePromise(
   return { symptoms: isCutShort ? ['incomplete'] : [], ...(isMet && { meetsOwnChecks: true }) };
 }
 
-/** Whether the run has shown any replication, an exact sum of several nodes or, for a request that failed, that its node serves one under a fault. */
+/** Whether the run has shown any replication, an exact sum of several nodes or, for a request that failed, that its node had served one under a fault. */
 function hadKept(rule: RuleName, { f, index, node, timeNs }: Op, history: readonly Op[]): boolean {
   if (rule === 'written')
     return [...expectedIn(history)].some(([at, { outcome }]) => at < index && outcome === 'repair');
@@ -98,6 +98,7 @@ function hadKept(rule: RuleName, { f, index, node, timeNs }: Op, history: readon
   if (rule === 'answered' && !isRefusedAtOnce) return true;
   return requests
     .filter((each) => each.operation.invocation.f === f && each.isOk && each.node === node)
+    .filter(({ start }) => start < timeNs / 1e6)
     .some(({ start, end }) => outages.some((fault) => fault.start <= start && fault.end >= end));
 }
 

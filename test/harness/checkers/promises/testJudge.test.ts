@@ -153,6 +153,7 @@ describe("a unit's test with a statement", () => {
       'agrees',
     ],
     ['has shown nothing if no update is served under a fault', refused, unserved, 'alone'],
+    ['has shown nothing if one is served only later', [...refused, write(9, 'n1', 3)], unserved, 'alone'],
     ['has shown nothing if no read is', unread, unserved, 'alone'],
     ['is met if a read was served under a fault', [...unread, read(6, 'n1', 1)], unserved, 'alone, met'],
     [
