@@ -69,8 +69,8 @@
     en: ignores later terms while it leads
     es: ignora los términos posteriores mientras es líder
   must: [steps-down]
-  mark: 55
-  loses: { keeps: 25, steps-down: 20 }
+  mark: 68
+  loses: { takes-over: 12, steps-down: 20 }
   edits:
     - replace: 'if term > self.term:'
       with: 'if term > self.term and self.role != "leader":'
@@ -136,8 +136,8 @@
     en: has a proxy that reads only from one follower
     es: tiene un proxy que lee de un solo seguidor
   must: [available, catches-up]
-  mark: 25
-  loses: { available: 8, takes-over: 32, keeps: 25, catches-up: 10 }
+  mark: 82
+  loses: { available: 8, catches-up: 10 }
   edits:
     - replace: '[*self.followers(), self.leader]'
       with: self.followers()[:1]
@@ -180,8 +180,8 @@
     en: holds no second election
     es: no celebra una segunda elección
   must: [takes-over]
-  mark: 23
-  loses: { takes-over: 32, keeps: 25, steps-down: 20 }
+  mark: 48
+  loses: { takes-over: 32, steps-down: 20 }
   edits:
     - replace: "if node.role != \"leader\":\n                    node.campaign()"
       with: "if node.role != \"leader\" and node.term_at(len(node.log)) < 2:\n                    node.campaign()"
@@ -224,8 +224,8 @@
     en: has followers that keep new entries only in memory
     es: tiene seguidores que guardan las entradas nuevas solo en memoria
   must: [keeps]
-  mark: 68
-  loses: { takes-over: 7, keeps: 25 }
+  mark: 75
+  loses: { keeps: 25 }
   edits:
     - replace: "= entries\n                node.save()\n"
       with: "= entries\n"
@@ -257,8 +257,8 @@
     en: compares only the last terms of the logs in an election
     es: compara solo el último término de los logs en una elección
   must: [keeps]
-  mark: 75
-  loses: { keeps: 25 }
+  mark: 68
+  loses: { takes-over: 7, keeps: 25 }
   edits:
     - replace: '(request.last_term, request.length) >= (node.term_at(len(node.log)), len(node.log))'
       with: request.last_term >= node.term_at(len(node.log))
@@ -290,8 +290,8 @@
     en: accepts entries from a leader of an earlier term
     es: acepta entradas de un líder de un término anterior
   must: [keeps]
-  mark: 75
-  loses: { keeps: 25 }
+  mark: 68
+  loses: { takes-over: 7, keeps: 25 }
   edits:
     - replace: 'if request.term != node.term:'
       with: 'if False:'

@@ -39,8 +39,8 @@
     en: replaces its counts with those that arrive
     es: reemplaza sus cuentas por las recibidas
   must: [sum]
-  mark: 32
-  loses: { sum: 40, catches-up: 28 }
+  mark: 60
+  loses: { sum: 40 }
   edits:
     - replace: max(counts[node], count)
       with: count
@@ -104,8 +104,8 @@
     en: holds its lock while it waits long for a silent node
     es: retiene su cerrojo mientras espera mucho a un nodo que calla
   must: [sum]
-  mark: 32
-  loses: { sum: 40, catches-up: 28 }
+  mark: 60
+  loses: { sum: 40 }
   edits:
     - replace: |-
         snapshot = list(counts)
@@ -128,8 +128,8 @@
     en: sends what it has counted since the last response, which the receiver adds
     es: envía lo que ha contado desde la última respuesta, y el receptor lo suma
   must: [once]
-  mark: 36
-  loses: { sum: 40, once: 24 }
+  mark: 76
+  loses: { once: 24 }
   edits:
     - replace: lock = threading.Lock()
       with: |-

@@ -92,8 +92,8 @@
     en: returns the first copy, instead of the newest
     es: devuelve la primera copia en vez de la más reciente
   must: [reads]
-  mark: 56
-  loses: { reads: 28, repair: 8, handoff: 8 }
+  mark: 64
+  loses: { reads: 28, handoff: 8 }
   edits:
     - replace: 'max(found, key=lambda copy: copy["timestamp"])'
       with: found[0]
@@ -103,8 +103,8 @@
     en: returns the largest value, instead of the newest
     es: devuelve el valor mayor en vez del más reciente
   must: [reads]
-  mark: 56
-  loses: { reads: 28, repair: 8, handoff: 8 }
+  mark: 64
+  loses: { reads: 28, handoff: 8 }
   edits:
     - replace: 'max(found, key=lambda copy: copy["timestamp"])'
       with: 'max(found, key=lambda copy: copy["value"])'
@@ -186,8 +186,8 @@
     en: does not count a 404 as a response
     es: no cuenta un 404 como respuesta
   must: [available]
-  mark: 76
-  loses: { available: 16, repair: 8 }
+  mark: 84
+  loses: { available: 16 }
   edits:
     - replace: status in (200, 404)
       with: status == 200
@@ -309,8 +309,8 @@
     en: uses R for a read at every level
     es: usa R en las lecturas de todos los niveles
   must: [levels]
-  mark: 72
-  loses: { reads: 20, levels: 8 }
+  mark: 92
+  loses: { levels: 8 }
   edits:
     - replace: request.query.get("level")
       with: None

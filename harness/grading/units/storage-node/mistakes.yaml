@@ -63,8 +63,8 @@
     en: empties its log when it starts
     es: vacía su log al arrancar
   must: [durable]
-  mark: 60
-  loses: { durable: 12, catches-up: 28 }
+  mark: 72
+  loses: { durable: 12, catches-up: 16 }
   edits:
     - replace: '"a+b"'
       with: '"w+b"'
@@ -85,8 +85,8 @@
     en: serves /leer from memory, and leaves its log in a buffer
     es: atiende /leer desde la memoria y deja su log en un búfer
   must: [durable]
-  mark: 60
-  loses: { durable: 12, catches-up: 28 }
+  mark: 72
+  loses: { durable: 12, catches-up: 16 }
   edits:
     - replace: "    with open(ARCHIVO_LOG, \"a\") as file:\n        file.write(json.dumps(entry) + \"\\n\")\n        file.flush()\n        os.fsync(file.fileno())\n"
       with: "    file.write(json.dumps(entry) + \"\\n\")\n"
@@ -216,8 +216,8 @@
     en: empties the log of a follower when it starts
     es: vacía el log de un seguidor al arrancar
   must: [durable]
-  mark: 64
-  loses: { minimum: 24, durable: 12 }
+  mark: 88
+  loses: { durable: 12 }
   edits:
     - replace: '"a+b"'
       with: '"a+b" if ES_LIDER else "w+b"'
@@ -227,8 +227,8 @@
     en: keeps its file, but numbers its writes from the start after a restart
     es: conserva su archivo, pero tras un reinicio numera las escrituras desde el principio
   must: [catches-up]
-  mark: 64
-  loses: { minimum: 8, catches-up: 28 }
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: log = load()
       with: log = [] if ES_LIDER else load()
@@ -275,8 +275,8 @@
     en: logs the missed writes from the newest to the oldest
     es: registra las escrituras perdidas de la más nueva a la más antigua
   must: [catches-up]
-  mark: 36
-  loses: { minimum: 36, catches-up: 28 }
+  mark: 72
+  loses: { catches-up: 28 }
   edits:
     - replace: request.body["entries"][known:]
       with: reversed(request.body["entries"][known:])

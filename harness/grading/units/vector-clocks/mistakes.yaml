@@ -53,8 +53,8 @@
     en: holds its lock while it waits long for a silent node
     es: retiene su cerrojo mientras espera mucho a un nodo que calla
   must: [alone]
-  mark: 24
-  loses: { alone: 12, agrees: 20, keeps: 24, conflicts: 20 }
+  mark: 68
+  loses: { alone: 12, conflicts: 20 }
   edits:
     - replace: |-
         snapshot = dict(versions)
@@ -77,8 +77,8 @@
     en: sends each write once, and never again
     es: envía cada escritura una sola vez y nunca la reenvía
   must: [agrees]
-  mark: 36
-  loses: { agrees: 20, keeps: 24, conflicts: 20 }
+  mark: 80
+  loses: { agrees: 20 }
   edits:
     - replace: web.every(2, sync_with, peer)
       with: pass
@@ -93,8 +93,8 @@
     en: sends all its versions, but only after a write
     es: envía todas sus versiones, pero solo tras una escritura
   must: [agrees]
-  mark: 76
-  loses: { agrees: 20, keeps: 4 }
+  mark: 80
+  loses: { agrees: 20 }
   edits:
     - replace: web.every(2, sync_with, peer)
       with: pass
@@ -120,8 +120,8 @@
     en: stops synchronizing with a node after five failures
     es: deja de sincronizar con un nodo tras cinco fallos
   must: [agrees]
-  mark: 36
-  loses: { agrees: 20, keeps: 24, conflicts: 20 }
+  mark: 80
+  loses: { agrees: 20 }
   edits:
     - replace: lock = threading.Lock()
       with: |-
@@ -138,8 +138,8 @@
     en: ends each round at the first node that does not respond
     es: termina cada ronda en el primer nodo que no responde
   must: [agrees]
-  mark: 60
-  loses: { agrees: 20, conflicts: 20 }
+  mark: 80
+  loses: { agrees: 20 }
   edits:
     - replace: web.send(peer, "/sync", snapshot)
       with: return web.send(peer, "/sync", snapshot)[0]
@@ -197,8 +197,8 @@
     en: takes every version that arrives, without comparing clocks
     es: acepta toda versión que llega, sin comparar los relojes
   must: [keeps]
-  mark: 36
-  loses: { agrees: 20, keeps: 24, conflicts: 20 }
+  mark: 56
+  loses: { keeps: 24, conflicts: 20 }
   edits:
     - replace: winner(versions.get(key, received), received)
       with: received
