@@ -22,6 +22,8 @@ export interface RunSummary {
   readonly target: string;
   /** The options that were set, as `name=value`. */
   readonly options: readonly string[];
+  /** The guarantee that the model claims by default, if these options give it up and the run does not check it. */
+  readonly givenUp: string | null;
   /** The planted bug, if any. */
   readonly bug: string | null;
   readonly runtime: 'process' | 'sim';
@@ -48,6 +50,7 @@ const english = {
     'Reason',
   ],
   verdicts: { false: '✗ violation', unknown: '? unknown', null: '– unfinished', true: '✓ valid' },
+  givesUp: 'gives up',
   runtimes: { sim: 'simulated', process: 'processes' },
   bug: 'bug',
   none: 'none',
@@ -71,6 +74,7 @@ const texts: ByLanguage<typeof english> = {
       'Motivo',
     ],
     verdicts: { false: '✗ violación', unknown: '? desconocido', null: '– sin terminar', true: '✓ válida' },
+    givesUp: 'renuncia a',
     runtimes: { sim: 'simulado', process: 'procesos' },
     bug: 'error',
     none: 'ninguno',
@@ -89,8 +93,10 @@ const verdicts = {
   true: { style: 'full', rank: 0 },
 } as const;
 
-export function verdictLabel({ valid }: RunSummary, language: Language = 'en'): string {
-  return texts[language].verdicts[`${valid}`];
+export function verdictLabel({ valid, givenUp }: RunSummary, language: Language = 'en'): string {
+  const words = texts[language];
+  const label = words.verdicts[`${valid}`];
+  return valid === true && givenUp !== null ? `${label} (${words.givesUp} ${givenUp})` : label;
 }
 
 export function timeLabel({ time }: RunSummary): string {

@@ -9,6 +9,7 @@ import { orElse } from '../base/orElse.ts';
 import type { Language } from '../contract/language.ts';
 import { localized } from '../contract/messages/index.ts';
 import { describeTarget } from '../contract/target.ts';
+import { givenUpBy } from '../results/givenUp.ts';
 import { changedOptions } from '../results/repro.ts';
 import { readConfig, readResults, runPaths, startTimeOf, writeAtomically } from '../store/runFolder.ts';
 
@@ -32,6 +33,7 @@ function summaryOf(out: string, name: string): RunSummary | undefined {
     reason: results?.reasons[0] ?? null,
     target: describeTarget(config).name,
     options: optionsOf(config, results?.repro ?? ''),
+    givenUp: givenUpBy(config, modelNamed(config.model)) ?? null,
     bug: config.bug,
     runtime: existsSync(join(paths.folder, 'scenario.json')) ? 'sim' : 'process',
     workload: config.workload,

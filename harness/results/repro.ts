@@ -36,7 +36,7 @@ export type ModelDefaults = Pick<
   | 'faultsDefault'
   | 'concurrencyDefault'
 > &
-  Partial<Pick<System, 'bugs'>>;
+  Partial<Pick<System, 'bugs' | 'claim'>>;
 
 /**
  * Such as `npm run jepsen -- --model raft --seed 42`. Without `defaults`, every model-dependent flag is included.
@@ -154,14 +154,22 @@ function flag(
 
 /** The options that differ from the model's defaults, as `name=value`. `replaced` are other defaults that apply. */
 export function changedOptions(
-  { options, nodes, workload }: RunConfig,
+  config: RunConfig,
   model: ModelDefaults | undefined,
   replaced: OptionValues = {},
 ): string[] {
-  const defaults =
-    model === undefined ? {} : { ...defaultOptions(model), ...model.defaultsFor?.(workload), ...replaced };
-  const sizedDefaults = model?.sized?.(defaults, nodes) ?? defaults;
-  return Object.entries(options)
-    .filter(([name, value]) => sizedDefaults[name] !== value)
+  const defaults = model === undefined ? {} : defaultsOf(config, model, replaced);
+  return Object.entries(config.options)
+    .filter(([name, value]) => defaults[name] !== value)
     .map(([name, value]) => `${name}=${value}`);
+}
+
+/** The options of a run of this size and workload, if none were set. */
+export function defaultsOf(
+  { nodes, workload }: RunConfig,
+  model: ModelDefaults,
+  replaced: OptionValues = {},
+): OptionValues {
+  const defaults = { ...defaultOptions(model), ...model.defaultsFor?.(workload), ...replaced };
+  return model.sized?.(defaults, nodes) ?? defaults;
 }

@@ -9,6 +9,8 @@ import { possibleAmong, usualFaults } from '../faults/index.ts';
 import { witnessesOfFault, tookEffect } from './evidence/faults.ts';
 import { leftOutFaults } from './evidence/links.ts';
 import type { RunFacts } from './evidence/scene.ts';
+import { givenUpBy } from './givenUp.ts';
+import type { ModelDefaults } from './repro.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
 
 /** Each kind with the fault that tests it. A slow or lossy link does little that a partition does not. */
@@ -37,7 +39,9 @@ const repeatedBy: Readonly<Record<string, Untested['code']>> = {
   'syncs-left-out': 'faults',
 };
 
-type Run = Pick<RunFacts, 'config' | 'description' | 'defaultFaults'>;
+type Run = Pick<RunFacts, 'config' | 'description' | 'defaultFaults'> & {
+  readonly model?: ModelDefaults | undefined;
+};
 type Findings = Pick<Results, 'failover' | 'situations'> & {
   readonly guarantee: Pick<Results['guarantee'], 'instead'>;
 };
@@ -46,6 +50,7 @@ type Findings = Pick<Results, 'failover' | 'situations'> & {
 export function untestedIn(run: Run, ledger: Ledger, findings: Findings): readonly Untested[] {
   if (run.config.test !== undefined) return [];
   return [
+    ...givenUpLevel(run),
     ...untestedFailover(findings.failover, message('to-test-failover-by-default')),
     ...unclaimedFaults(run),
     // What a database can be given depends on its machine (engine/run.ts).
@@ -62,6 +67,7 @@ export function untestedBySettings(run: Run, findings: Findings): readonly Untes
     checks.length === 0 && !needsOtherObjects(level) ? [level] : [],
   );
   return [
+    ...givenUpLevel(run),
     ...unclaimedFaults(run),
     ...untestedSizes(run),
     ...untestedLevels(run, findings),
@@ -186,6 +192,12 @@ function untestedLevels({ config }: Run, { guarantee }: Findings): readonly Unte
   const kinds = missing.map(({ objects }) => message(`untested-${objects}`));
   const names = missing.map(({ workload }) => workload);
   return [entry('levels', listOf(kinds, 'and'), phrase`--workload ${listOf(names, 'or')}`)];
+}
+
+function givenUpLevel({ config, model }: Run): readonly Untested[] {
+  const level = givenUpBy(config, model);
+  if (level === undefined) return [];
+  return [entry('levels', message('untested-given-up', { level }), `--guarantee ${level}`)];
 }
 
 function entry(code: Untested['code'], what: Phrase, how: Phrase): Untested {

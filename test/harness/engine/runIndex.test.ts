@@ -5,6 +5,7 @@ import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { listRuns, writeRunIndex } from '../../../harness/engine/runIndex.ts';
 import { createRunFolder } from '../../../harness/store/runFolder.ts';
+import { verdictLabel } from '../../../reports/runIndex.tsx';
 import { register } from '../../../workloads/register.ts';
 import { runCommand } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
@@ -60,6 +61,14 @@ describe('the index of runs', () => {
     assert.match(page, /href="1970-01-01T00-02-00-raft-register-2\/report\.html"/);
     assert.match(page, /&lt;img/);
     assert.doesNotMatch(page, /<img/);
+  });
+
+  it('says what the options of a valid run give up', () => {
+    const config = { ...defaultConfig, options: { ...defaultConfig.options, reads: 'leader' } };
+    createRunFolder(config, { out: folder(), startedAt: new Date(9 * 60_000) }).writeConfig(config);
+    const [weak, , , plain] = listRuns(folder());
+    assert.equal(verdictLabel({ ...weak!, valid: true }), '✓ valid (gives up linearizable)');
+    assert.equal(verdictLabel(plain!), '✓ valid');
   });
 
   it('shows the bug, the options that were set, and whether the run was simulated', () => {

@@ -3,8 +3,11 @@ import { localized, message, withCoded } from '../../../harness/contract/message
 import type { UntestedReason } from '../../../harness/contract/failover.ts';
 import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import type { SituationReports } from '../../../harness/contract/situation.ts';
+import { planRun } from '../../../harness/engine/plan.ts';
 import { resultsOf } from '../../../harness/engine/results.ts';
 import { untestedIn, withoutUntestedWarnings } from '../../../harness/results/untested.ts';
+import { simulatedReference } from '../../../harness/targets/reference/simulated.ts';
+import { models } from '../../../nodes/index.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
 import { described } from '../run/described.ts';
 import { play } from '../run/situations/play.ts';
@@ -15,7 +18,29 @@ function untestedWith(settings: RunSettings, language = 'en'): Record<string, st
   return Object.fromEntries(untested.map(({ code, what, how }) => [code, `${what}: ${how}`]));
 }
 
+function planOf(settings: RunSettings): ReturnType<typeof planRun> {
+  const target = simulatedReference({ seed: 1, ...settings });
+  return planRun(target, target.settings);
+}
+
 describe('what a run did not test', () => {
+  const givenUp = (settings: RunSettings): readonly string[] =>
+    untestedIn(planOf(settings), {}, { guarantee: {} })
+      .filter(({ what }) => what.includes('give up'))
+      .map(({ how }) => how);
+
+  it('has the guarantee that its options give up, unless it is checked', () => {
+    const weak = { model: 'quorum', set: ['r=1', 'w=1'] };
+    assert.deepEqual(givenUp(weak), ['--guarantee linearizable']);
+    assert.deepEqual(givenUp({ model: 'raft', set: ['reads=leader'] }), ['--guarantee linearizable']);
+    assert.deepEqual(givenUp({ ...weak, guarantee: 'linearizable' }), []);
+    assert.deepEqual(givenUp({ model: 'quorum', set: ['r=1', 'w=3'] }), []);
+  });
+
+  it('has no such guarantee with the defaults of any model', () => {
+    for (const { name } of models) assert.deepEqual(givenUp({ model: name }), [], name);
+  });
+
   it('has the claimed faults that took no effect, until their flag is given', () => {
     const { faults } = untestedWith({ faults: 'partition,disk' });
     assert.equal(

@@ -12,6 +12,10 @@ export const untestedMessages = {
   'untested-stock': entry({ en: () => 'sales from a stock', es: () => 'ventas de existencias' }),
   'untested-transactions': entry({ en: () => 'transactions', es: () => 'transacciones' }),
   'untested-failover': entry({ en: () => 'a change of leader', es: () => 'un cambio de líder' }),
+  'untested-given-up': entry<Texts<'level'>>({
+    en: ({ level }) => `the guarantee "${level}", which these options give up`,
+    es: ({ level }) => `la garantía "${level}", a la que renuncian estas opciones`,
+  }),
   'untested-situations': entry<Texts<'count' | 'planned'>>({
     en: ({ count, planned }) => `${count} of the ${planned} planned situations`,
     es: ({ count, planned }) => `${count} de las ${planned} situaciones previstas`,
