@@ -150,6 +150,11 @@ export interface Measured {
   readonly staleness: Staleness | null;
   readonly failures: readonly FailureResults[];
   readonly verdict: BenchVerdict;
+  /**
+   * On real processes: it completes a grid of r and w, and has only `loads`. No run with faults checked its claim, so `verdict` is
+   * `unknown` unless a load showed a violation.
+   */
+  readonly isLatencyOnly?: true;
   /** On real processes: the median latency without network delay. Virtual time does not model it. */
   readonly overhead?: { readonly readMs: number | null; readonly writeMs: number | null };
   /**
@@ -262,7 +267,10 @@ export interface Percentiles {
   /** Null with too few samples. */
   readonly meanMs: number | null;
   /** Null for a percentile that the sample is too small to estimate. */
-  readonly at: Readonly<Record<'p50' | 'p90' | 'p99' | 'p99.9', number | null>>;
+  readonly at: Readonly<Record<'p50' | 'p90' | 'p99' | 'p99.9', number | null>> & {
+    /** Absent in files that predate it. */
+    readonly p95?: number | null;
+  };
   /** For plotting: ascending pairs of percentile and milliseconds, as far as the sample size allows. */
   readonly curve: readonly (readonly [percentile: number, ms: number])[];
   /** The whole histogram in microseconds, as HdrHistogram encodes it (V2, compressed, base64). */
@@ -291,10 +299,21 @@ export interface LoadRunResults {
  * step and no limit: computation takes no time, so more clients would always increase throughput.
  */
 export interface Capacity {
-  /** The highest throughput of any step. It is the system's maximum only with `isSaturated`, and otherwise a lower bound. */
+  /**
+   * The median of `repetitions` or, without any, the highest throughput of any step. It is the system's maximum only with
+   * `isSaturated`, and otherwise a lower bound.
+   */
   readonly perSecond: number;
-  /** The number of clients in that step. */
+  /** The number of clients in the best step. */
   readonly clients: number;
+  /** On real processes: the throughput of the best step in each round, taken in turns with the other subjects. They give its range. */
+  readonly repetitions?: readonly number[];
+  /** The machine's cores, or the one that generates the load, were busy in the repetitions: the machine set the limit. */
+  readonly isLimitedByCores?: boolean;
+  /** The names of the subjects whose throughput is lower beyond doubt. No other two may be ranked by `perSecond`. */
+  readonly fasterThan?: readonly string[];
+  /** Steps and repetitions that served nothing, even when tried again for longer. They are in no figure. */
+  readonly failedSteps?: number;
   /** More clients did not increase throughput. Absent in files that predate it. */
   readonly isSaturated?: boolean;
   readonly steps: readonly {
