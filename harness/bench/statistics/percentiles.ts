@@ -12,12 +12,12 @@ const aboveMin = 20;
 type PercentileName = keyof Percentiles['at'];
 
 /** Samples per thousand above each percentile. */
-const above: Readonly<Record<PercentileName, number>> = { p50: 500, p90: 100, p99: 10, 'p99.9': 1 };
+const above: Readonly<Record<PercentileName, number>> = { p50: 500, p90: 100, p95: 50, p99: 10, 'p99.9': 1 };
 
 export function percentilesOf(histogram: LatencyHistogram): Percentiles {
   return {
     meanMs: meanOf(histogram),
-    at: percentilesAt(histogram, ['p50', 'p90', 'p99', 'p99.9']),
+    at: percentilesAt(histogram, ['p50', 'p90', 'p95', 'p99', 'p99.9']),
     curve: curveOf(histogram),
     histogram: histogram.encode(),
   };

@@ -57,8 +57,8 @@ describe('a latency histogram', () => {
 
 describe('percentiles', () => {
   it('are reported only if at least 20 samples exceed them', () => {
-    const names = ['p50', 'p90', 'p99', 'p99.9'] as const;
-    const leastCounts = { p50: 40, p90: 200, p99: 2000, 'p99.9': 20_000 };
+    const names = ['p50', 'p90', 'p95', 'p99', 'p99.9'] as const;
+    const leastCounts = { p50: 40, p90: 200, p95: 400, p99: 2000, 'p99.9': 20_000 };
     for (const name of names) {
       const count = leastCounts[name];
       const carried = names.filter((other) => leastCounts[other] <= count);
@@ -91,7 +91,7 @@ describe('percentiles', () => {
     const { meanMs, at, curve, histogram } = percentilesOf(new LatencyHistogram());
     assert.deepEqual(
       { meanMs, at, curve },
-      { meanMs: null, at: { p50: null, p90: null, p99: null, 'p99.9': null }, curve: [] },
+      { meanMs: null, at: { p50: null, p90: null, p95: null, p99: null, 'p99.9': null }, curve: [] },
     );
     assert.equal(LatencyHistogram.decode(histogram).count, 0);
   });
