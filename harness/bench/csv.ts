@@ -4,6 +4,7 @@
  */
 import type {
   BenchResults,
+  Capacity,
   LoadResults,
   Measured,
   SubjectResults,
@@ -150,6 +151,15 @@ function cellsOfSubject({
     ...Object.entries(timing?.options ?? {}).map(([name, ms]): [string, Cell] => [`derived: ${name}`, ms]),
     ['keeps its claim', validityLabels[`${verdict.valid}`]],
     ['linearizable', validityLabels[`${verdict.linearizable}`]],
+    ...(capacity?.repetitions?.length ? cellsOfRepetitions(capacity) : []),
+  ];
+}
+
+function cellsOfRepetitions({ repetitions = [], isLimitedByCores }: Capacity): [string, Cell][] {
+  return [
+    ['closed loop: lowest per second', Math.min(...repetitions)],
+    ['closed loop: highest per second', Math.max(...repetitions)],
+    ['closed loop: limited by cores', isLimitedByCores ? 'yes' : 'no'],
   ];
 }
 

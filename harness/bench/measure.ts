@@ -1,4 +1,4 @@
-/** The two phases of a benchmark: all subjects in virtual time, in parallel; then a shortlist on real processes, one at a time. */
+/** The two phases of a benchmark: all subjects in virtual time, in parallel; then a shortlist and a grid on real processes, one at a time. */
 import { dirname } from 'node:path';
 import { benchJobProgram } from '../build/processes.ts';
 import type { Measured } from '../contract/bench.ts';
@@ -45,7 +45,7 @@ export async function measure(plan: BenchPlan, context: MeasureContext): Promise
 
 /** An estimate for the steps that are not in the journal yet. */
 export function secondsToMeasure(
-  { subjects, loads, pairs, modes, effort }: BenchPlan,
+  { subjects, latencyGrid, loads, pairs, modes, effort }: BenchPlan,
   { folder, jobs }: MeasureContext,
 ): number {
   const pending = subjects.filter(({ name }) => modes.sim && folder.stored(`sim ${name}`) === undefined);
@@ -53,11 +53,13 @@ export function secondsToMeasure(
   const { seconds } = effort;
   const overheadRuns = modes.sim ? effort.real.overheadRounds.length : 0;
   const real = modes.real ? shortlisted * realSeconds(loads.length * pairs, overheadRuns, seconds) : 0;
+  // All of the shortlist but one are usually in the grid.
+  const grid = Math.max(0, latencyGrid.length - shortlisted + 1) * loads.length * pairs * seconds.run;
   const done = folder.steps.filter((step) => !step.startsWith('sim ')) as readonly Step[];
   const saved = done.reduce((sum, step) => sum + secondsOf(step, seconds), 0);
   const work = pending.reduce((sum, subject) => sum + simSeconds(subject, seconds), 0);
   const simulated = work === 0 ? 0 : Math.ceil(pending.length / jobs) * (work / pending.length);
-  return simulated + Math.max(0, real - saved);
+  return simulated + Math.max(0, real + grid - saved);
 }
 
 async function simulateAll(plan: BenchPlan, context: MeasureContext): Promise<PhaseResults> {
@@ -148,8 +150,12 @@ async function runShortlist(
 ): Promise<PhaseResults> {
   const results = resultsOf(plan, { sim, real: new Map(), isPartial: true, error: null }, '');
   const subjects = plan.modes.sim ? shortlistOf(results.subjects, results.answers) : plan.subjects;
+  const grid = plan.latencyGrid.filter(({ name }) => sim.get(name)?.loads.length !== 0);
   // Node data goes into the output folder, because the temporary directory may be a RAM disk. Like a run folder, it
   // is a direct child: the output folder may be inside a program's folder, and copies of a program omit the parent of
   // the cluster's folder.
-  return measureOnProcesses(plan, subjects, steps, { folder: dirname(folder.path), signal });
+  return measureOnProcesses(plan, { shortlist: subjects, grid }, steps, {
+    folder: dirname(folder.path),
+    signal,
+  });
 }

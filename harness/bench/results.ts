@@ -45,7 +45,9 @@ export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher:
   const { real, isPartial, error } = measurements;
   const subjects = subjectResults(plan, measurements, launcher);
   const comparisons = comparisonsOf(
-    [...real].flatMap(([name, { loads }]) => loads.slice(0, 1).map(({ runs }) => ({ name, runs }))),
+    [...real]
+      .filter(([, { isLatencyOnly }]) => !isLatencyOnly)
+      .flatMap(([name, { loads }]) => loads.slice(0, 1).map(({ runs }) => ({ name, runs }))),
   );
   const results: BenchResults = {
     version: 1,

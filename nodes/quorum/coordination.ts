@@ -11,7 +11,7 @@
 import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Json } from '../../harness/base/json.ts';
 import type { Needs } from '../../harness/contract/redundancy.ts';
-import type { Level, Response, Version } from './messages.ts';
+import type { Consistency, Response, Version } from './messages.ts';
 import { quorumsOf } from './levels.ts';
 import { type Coordination, hint, isReplica, issue, newestLocal, type Replica, store } from './replica.ts';
 import type { QuorumProgress } from './rules.ts';
@@ -32,20 +32,25 @@ function replicaTimeoutMs({ options }: Replica): number {
 export function coordinate(
   replica: Replica,
   id: RequestId,
-  request: { readonly key: string; readonly level?: Level; readonly write: Coordination['write'] },
+  request: Consistency & { readonly key: string; readonly write: Coordination['write'] },
 ): void {
   const { coordinations, options, ring, now, out } = replica;
   if (coordinations.size >= coordinationsMax) {
     reject(replica, id, 'temporarily-unavailable', 'too many pending operations');
     return;
   }
-  const { key, write, level } = request;
+  const { key, write, level, r = options.r, w = options.w } = request;
+  if (Math.max(r, w) > options.n) {
+    reject(replica, id, 'temporarily-unavailable', `r and w can be at most n, which is ${options.n}`);
+    return;
+  }
+  const levels = r === options.r && w === options.w ? options : { ...options, r, w };
   const replicas = ring.replicas(key);
   const coordination: Coordination = {
     operation: nextOperation(replica),
     key,
     write,
-    quorums: quorumsOf(options, { replicas, coordinator: replica.self }, level),
+    quorums: quorumsOf(levels, { replicas, coordinator: replica.self }, level),
     replicas,
     sinceMs: now.monotonicMs,
     client: id,

@@ -5,9 +5,19 @@ import type { JsonSchema, Route } from '../kernel/model.ts';
 import { anyJson, key, objectOf, tuple } from '../kernel/schemas.ts';
 import { errorResponse, type WireResponse } from '../../harness/contract/wire.ts';
 import type { Json } from '../../harness/base/json.ts';
-import { levels, type Level, type QuorumProtocol, type Response, type Timestamp } from './messages.ts';
+import {
+  levels,
+  type Consistency,
+  type Level,
+  type QuorumProtocol,
+  type Response,
+  type Timestamp,
+} from './messages.ts';
 
 const level: JsonSchema = { enum: levels };
+/** A quorum size, as a parameter of the query and as a field of the body. */
+const sizeText: JsonSchema = { type: 'string', pattern: '^[1-9][0-9]{0,3}$' };
+const size: JsonSchema = { type: 'integer', minimum: 1 };
 /** Well below the largest exact integer, so that a higher counter always exists. */
 const counterMax = 2 ** 52;
 const timestamp: JsonSchema = {
@@ -21,35 +31,47 @@ const timestamp: JsonSchema = {
 };
 
 /** Bodies have already been validated against their schema, so the cast is safe. */
-interface Fields {
+interface Fields extends Consistency {
   readonly key: string;
   readonly value: Json;
-  readonly level?: Level;
   readonly timestamp?: Timestamp;
 }
 const fields = (value: Json): Fields => value as unknown as Fields;
+
+function consistencyOf({
+  level,
+  r,
+  w,
+}: {
+  level?: Level;
+  r?: number | string;
+  w?: number | string;
+}): Consistency {
+  return {
+    ...(level !== undefined && { level }),
+    ...(r !== undefined && { r: Number(r) }),
+    ...(w !== undefined && { w: Number(w) }),
+  };
+}
 
 const quorumRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'GET',
     path: '/client_read/:key',
-    schema: objectOf({}, { level }),
-    meaning: 'quorum read; ?level= overrides r; 404 if absent',
+    schema: objectOf({}, { level, r: sizeText, w: sizeText }),
+    meaning: 'quorum read; ?level= or ?r= overrides r; 404 if absent',
     example: { path: '/client_read/k1?level=QUORUM' },
-    toRequest: ({ params }) => {
-      const { key = '', level } = params as { readonly key?: string; readonly level?: Level };
-      return { type: 'read', key, ...(level !== undefined && { level }) };
-    },
+    toRequest: ({ params }) => ({ type: 'read', key: params['key'] ?? '', ...consistencyOf(params) }),
   },
   {
     method: 'POST',
     path: '/client_write',
-    schema: objectOf({ key, value: anyJson }, { level }),
-    meaning: 'quorum write; `level` overrides w; null deletes the key',
+    schema: objectOf({ key, value: anyJson }, { level, r: size, w: size }),
+    meaning: 'quorum write; `level` or `w` overrides w; null deletes the key',
     example: { path: '/client_write', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => {
-      const { key, value, level } = fields(body);
-      return { type: 'write', key, value, ...(level !== undefined && { level }) };
+      const { key, value } = fields(body);
+      return { type: 'write', key, value, ...consistencyOf(fields(body)) };
     },
   },
 ];

@@ -66,10 +66,17 @@ export type Message =
       readonly wanted: readonly string[];
     };
 
+/** What one request chooses in place of the node's options. */
+export interface Consistency {
+  readonly level?: Level;
+  readonly r?: number;
+  readonly w?: number;
+}
+
 export type Request =
-  /** Quorum operations. `level` defaults to the node's option. */
-  | { readonly type: 'read'; readonly key: string; readonly level?: Level }
-  | { readonly type: 'write'; readonly key: string; readonly value: Json; readonly level?: Level }
+  /** Quorum operations. */
+  | ({ readonly type: 'read'; readonly key: string } & Consistency)
+  | ({ readonly type: 'write'; readonly key: string; readonly value: Json } & Consistency)
   /** Reads this node's copy only. */
   | { readonly type: 'local-read'; readonly key: string }
   /** Writes this node's copy only; the newer version wins. A missing timestamp is generated. */

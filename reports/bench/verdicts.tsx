@@ -79,7 +79,9 @@ function outcomeOf(subject: SubjectView, language: Language): string {
 }
 
 function verdictsOf({ results: { sim, real } }: SubjectView): readonly BenchVerdict[] {
-  return [sim, real].flatMap((measured) => measured?.verdict ?? []);
+  // Latency runs alone can show a violation, but cast no doubt on the simulated verdict.
+  const isSilent = real?.isLatencyOnly === true && real.verdict.valid !== false;
+  return [sim, isSilent ? undefined : real].flatMap((measured) => measured?.verdict ?? []);
 }
 
 function Row({

@@ -1,6 +1,7 @@
 /** The steps of a benchmark and their estimated durations. */
 import type { BenchSubject } from '../../contract/bench.ts';
 import { copiesOf } from '../../decision/profile.ts';
+import { repetitionRounds } from '../statistics/throughput.ts';
 import type { Effort } from './effort.ts';
 
 type Seconds = Effort['seconds'];
@@ -22,6 +23,7 @@ export function simSeconds(subject: BenchSubject, seconds: Seconds): number {
 
 /** For one subject on real processes. */
 export function realSeconds(latencyRuns: number, overheadRuns: number, seconds: Seconds): number {
-  const { capacity, run, overhead, freshness, failures, verdict } = seconds;
-  return capacity + latencyRuns * run + overheadRuns * overhead + freshness + failures + verdict;
+  const { capacity, repetition, run, overhead, freshness, failures, verdict } = seconds;
+  const throughput = capacity + repetitionRounds * repetition;
+  return throughput + latencyRuns * run + overheadRuns * overhead + freshness + failures + verdict;
 }

@@ -46,7 +46,10 @@ export interface Effort {
   };
   /** The estimated duration of each kind of step on two cores. */
   readonly seconds: Readonly<
-    Record<'sim' | 'capacity' | 'run' | 'overhead' | 'freshness' | 'failures' | 'verdict', number>
+    Record<
+      'sim' | 'capacity' | 'repetition' | 'run' | 'overhead' | 'freshness' | 'failures' | 'verdict',
+      number
+    >
   >;
 }
 
@@ -78,7 +81,16 @@ export const longEffort: Effort = {
     probes: { rateFactor: 1, lastsMs: 5000 },
     faultSeconds: 8,
   },
-  seconds: { sim: 5, capacity: 12, run: 7, overhead: 7, freshness: 6, failures: 10, verdict: 11 },
+  seconds: {
+    sim: 5,
+    capacity: 12,
+    repetition: 4,
+    run: 7,
+    overhead: 7,
+    freshness: 6,
+    failures: 10,
+    verdict: 11,
+  },
 };
 
 export const shortEffort: Effort = {
@@ -109,7 +121,7 @@ export const shortEffort: Effort = {
     probes: { rateFactor: 2, lastsMs: 2500, errorMax: 0.022 },
     faultSeconds: 4,
   },
-  seconds: { sim: 2, capacity: 7, run: 2, overhead: 3, freshness: 6, failures: 9, verdict: 4 },
+  seconds: { sim: 2, capacity: 7, repetition: 1, run: 2, overhead: 3, freshness: 6, failures: 9, verdict: 4 },
 };
 
 /**
@@ -159,6 +171,32 @@ export function realLatencyRate({ latencyRate, real }: Pick<Effort, 'latencyRate
   return Math.min(real.rateMax, Math.max(realRateMin, latencyRate));
 }
 
+/** About a tenth of what three reference nodes serve on two cores. */
+const gridRateMax = 300;
+/** Seven such runs have the 400 reads and 400 writes that a p95 needs, with room for chance. */
+const gridOperationsPerRun = 144;
+
+/** The runs of a whole grid have as many samples as others, in less time. */
+export function gridLatencyRate({ latencyRate, real }: Effort): number {
+  return realLatencyRate({ latencyRate, real: { ...real, rateMax: gridRateMax } });
+}
+
+export function gridRunMs({ real }: Effort, perSecond: number): number {
+  return Math.min(real.run.lastsMs, Math.ceil((1000 * gridOperationsPerRun) / perSecond));
+}
+
+/** The estimates for shorter runs, on clusters that are shared and overlap. */
+export function onGrid(effort: Effort): Effort {
+  const { seconds } = effort;
+  // A run also writes its keys, and checks its history.
+  const run = 0.2 + gridRunMs(effort, gridLatencyRate(effort)) / 1000;
+  const { failures, verdict } = seconds;
+  return {
+    ...effort,
+    seconds: { ...seconds, run, overhead: 2 * run, failures: failures / 2, verdict: verdict / 2 },
+  };
+}
+
 /** Lowers the rate to a light one for this network, and lengthens the runs so that they keep their samples. */
 export function onNetwork(effort: Effort, network: NetworkLatency): Effort {
   const { sim, real, seconds } = effort;
@@ -184,6 +222,7 @@ export function onNetwork(effort: Effort, network: NetworkLatency): Effort {
     seconds: {
       ...seconds,
       capacity: (seconds.capacity * stepMs) / real.capacity.stepMs,
+      repetition: (seconds.repetition * stepMs) / real.capacity.stepMs,
       run: seconds.run + added,
       overhead: seconds.overhead + added,
       failures: faultFactor * seconds.failures,

@@ -16,17 +16,16 @@ export interface RealParts {
   readonly failures: readonly FailureResults[] | null;
   /** From a run with faults. */
   readonly verdict: BenchVerdict | null;
+  readonly isLatencyOnly?: boolean;
 }
 
-const unchecked: BenchVerdict = withCoded({
-  valid: 'unknown',
-  linearizable: 'unknown',
-  runs: 0,
-  why: message('bench-interrupted'),
-});
+function unchecked(isLatencyOnly: boolean): BenchVerdict {
+  const why = isLatencyOnly ? message('bench-latency-only') : message('bench-interrupted');
+  return withCoded({ valid: 'unknown', linearizable: 'unknown', runs: 0, why });
+}
 
 export function realResultsOf(parts: RealParts): Measured {
-  const { loads, capacity, probed, prediction, failures, verdict } = parts;
+  const { loads, capacity, probed, prediction, failures, verdict, isLatencyOnly = false } = parts;
   const loadVerdicts = loads.flatMap(({ runs }) => runs.map((run) => run.verdict));
   const [primary] = loads;
   // Without writes, no read can be behind.
@@ -37,7 +36,8 @@ export function realResultsOf(parts: RealParts): Measured {
     capacity,
     staleness: probed === null ? null : stalenessOf(probed, prediction, versions),
     failures: failures ?? [],
-    verdict: worstOf([verdict ?? unchecked, ...loadVerdicts]),
+    verdict: worstOf([verdict ?? unchecked(isLatencyOnly), ...loadVerdicts]),
+    ...(isLatencyOnly && { isLatencyOnly }),
   };
 }
 

@@ -138,7 +138,9 @@ function allowingForMethod({ before, now, mode, isReference }: Pair, outcome: Ou
   // A reference model's resends shortened the tail. They also moved the median on a network that needs a lower rate.
   const hasOtherOptions = !isDeepStrictEqual(before.timing?.options ?? {}, now.timing?.options ?? {});
   const hasOtherRate = was.perSecond !== is.perSecond && (mode === 'sim' || hasOtherOptions);
-  const isRetimed = hasOtherRate || (hasOtherOptions && !isMedian(outcome.figure));
+  // The runs of a whole grid have over twice the rate of a shortlist's, and real processes queue for the cores.
+  const isBusier = is.perSecond >= 2 * was.perSecond;
+  const isRetimed = hasOtherRate || isBusier || (hasOtherOptions && !isMedian(outcome.figure));
   const hasOtherEnds = before.hasFittedEnds !== now.hasFittedEnds;
   const isExplained = waitsLonger || (isReference && (isRetimed || hasOtherEnds));
   return isExplained ? { ...outcome, reason: 'method' } : outcome;

@@ -1,5 +1,7 @@
 /** Chooses the subjects to run on real processes, after all have been measured in virtual time. */
 import type { Recommendation, BenchSubject, SubjectResults } from '../../contract/bench.ts';
+import { protocolOf } from '../../decision/findings.ts';
+import { defaultSweeps, type BenchSetup } from './setup.ts';
 
 /** Up to this many subjects, all are measured: they need at most six pairwise comparisons. */
 const measureAllMax = 4;
@@ -25,4 +27,17 @@ export function shortlistOf(
   const names = new Set(recommendations.flatMap(({ subject }) => subject ?? []));
   for (const name of [fastest, slowest, ...byCost]) if (names.size < count) names.add(name);
   return results.flatMap(({ subject }) => (names.has(subject.name) ? [subject] : []));
+}
+
+/**
+ * Of the default grids, that of one round: in it, r sets the latency of reads and w that of writes. If the user fixed the protocol,
+ * the only grid. None unless one cluster can serve it all.
+ */
+export function latencyGridOf(
+  { config, effort, isPlanned }: BenchSetup,
+  subjects: readonly BenchSubject[],
+): readonly BenchSubject[] {
+  if (defaultSweeps(config).length === 0 || isPlanned || !effort.real.allowsSeveralClusters) return [];
+  const oneRound = subjects.filter((subject) => protocolOf(subject) === 'one-round');
+  return oneRound.length > 0 ? oneRound : subjects;
 }

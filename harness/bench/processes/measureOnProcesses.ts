@@ -1,11 +1,12 @@
 /**
  * Measures subjects on real processes, one at a time: first each one's capacity, then latency at a fixed fraction of the
  * lowest capacity. Latency runs form a randomized block design, so machine noise affects all subjects alike: each block runs every
- * subject once, in a seeded order, and the runs of a block are compared as pairs.
+ * subject once, in a seeded order, and the runs of a block are compared as pairs. The repetitions of throughput take turns in
+ * the same way. Subjects that only complete a grid take part in the latency runs alone.
  */
 import { createPrng } from '../../base/prng.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import { capacityOf } from './capacity.ts';
+import { capacityOf, repetitionOf } from './capacity.ts';
 import { failuresOf } from './failures.ts';
 import { verdictOf } from './faultyRun.ts';
 import { freshnessOf, type Freshness } from './freshness.ts';
@@ -19,19 +20,21 @@ import { predictSystem } from '../staleness/predictSystem.ts';
 import type { BenchVerdict, Capacity, FailureResults, BenchSubject } from '../../contract/bench.ts';
 import { Interrupted } from '../../contract/exit.ts';
 import { overheadOf, withoutDelay } from './overhead.ts';
-import { WarmClusters, type Clusters } from './warmClusters.ts';
+import { WarmClusters, withSizesInRequests, type Clusters } from './warmClusters.ts';
 import { ofVerdict, undisturbed, type Measurement } from './undisturbed.ts';
 import type { Step } from '../plan/duration.ts';
 import { preflight } from './preflight.ts';
 import { systemOf, type BenchPlan } from '../plan/plan.ts';
 import type { PhaseResults } from '../results.ts';
 import type { BenchSteps } from '../steps.ts';
-import { realLatencyRate } from '../plan/effort.ts';
+import { gridLatencyRate, gridRunMs, realLatencyRate } from '../plan/effort.ts';
+import { isFaster, repetitionRounds, withRepetitions, type Repetition } from '../statistics/throughput.ts';
 import { timingOf } from '../timing.ts';
 
 /** A subject's measurements so far. */
 interface SubjectState {
   readonly system: BenchSystem;
+  readonly isLatencyOnly: boolean;
   capacity: Capacity | null;
   /** If set, the subject's remaining measurements are skipped. */
   unresponsive: Unresponsive | null;
@@ -48,19 +51,28 @@ interface SubjectState {
 /** If it ends early, subjects without a finished load run are omitted. */
 export async function measureOnProcesses(
   plan: BenchPlan,
-  subjects: readonly BenchSubject[],
+  { shortlist, grid }: Readonly<Record<'shortlist' | 'grid', readonly BenchSubject[]>>,
   steps: BenchSteps,
   workspace: Workspace,
 ): Promise<PhaseResults> {
+  // A journal from before grids were measured holds runs of another rate and length.
+  const searches = shortlist.flatMap(({ name }) => steps.stored<Capacity>(`capacity ${name}`) ?? []);
+  const hasGrid = grid.length > 0 && searches.every(({ repetitions }) => repetitions !== undefined);
+  const isIn = (list: readonly BenchSubject[], { name }: BenchSubject): boolean =>
+    list.some((other) => other.name === name);
+  const subjects = plan.subjects.filter(
+    (subject) => isIn(shortlist, subject) || (hasGrid && isIn(grid, subject)),
+  );
   const all = subjects.map((subject): SubjectState => {
     const unmeasured = {
+      isLatencyOnly: !isIn(shortlist, subject),
       capacity: null,
       unresponsive: null,
       freshness: null,
       failures: null,
       verdict: null,
     };
-    const system = systemOf(plan, subject);
+    const system = withSizesInRequests(systemOf(plan, subject));
     const undelayed = { system: withoutDelay(system), runs: [] };
     return { system, runs: plan.loads.map(() => []), undelayed, ...unmeasured };
   });
@@ -81,20 +93,26 @@ export async function measureOnProcesses(
     const reusesClusters = all.every(({ system }) => sharesMachine(plan, system));
     const clusters = { ...workspace, warm: reusesClusters ? new WarmClusters(workspace) : undefined };
     const responsive = (): SubjectState[] => all.filter(({ unresponsive }) => unresponsive === null);
+    const shortlisted = (): SubjectState[] => responsive().filter(({ isLatencyOnly }) => !isLatencyOnly);
     try {
-      await measureCapacities(plan, all, steps, clusters);
-      if (responsive().length === 0 && all[0]?.unresponsive) throw all[0].unresponsive;
-      const capacities = responsive().map(({ capacity }) => capacity?.perSecond ?? 0);
+      await measureCapacities(plan, shortlisted(), steps, clusters);
+      const unresponsive = all.find((state) => state.unresponsive)?.unresponsive;
+      if (shortlisted().length === 0 && unresponsive) throw unresponsive;
+      await repeatCapacities(plan, shortlisted(), steps, clusters);
+      const capacities = shortlisted().map(({ capacity }) => capacity?.perSecond ?? 0);
       pace = paceOf(capacities, plan.effort.real.rateMax);
       // The remaining runs need the rate of those in the journal.
       const keepsRate = !plan.isPlanned && all.some(isFromEarlierRelease);
-      latencyPace = keepsRate ? pace : paceOf(capacities, realLatencyRate(plan.effort));
-      await measureLoads(plan, responsive(), latencyPace.perSecond, steps, clusters);
-      for (const state of responsive()) await measureFreshness(plan, state, pace.perSecond, steps, clusters);
+      const rateMax = hasGrid ? gridLatencyRate(plan.effort) : realLatencyRate(plan.effort);
+      latencyPace = keepsRate ? pace : paceOf(capacities, rateMax);
+      const { perSecond } = latencyPace;
+      const lastsMs = hasGrid ? gridRunMs(plan.effort, perSecond) : plan.effort.real.run.lastsMs;
+      await measureLoads(plan, responsive(), { perSecond, lastsMs }, steps, clusters);
+      for (const state of shortlisted()) await measureFreshness(plan, state, pace.perSecond, steps, clusters);
     } finally {
       await clusters.warm?.close();
     }
-    for (const state of responsive()) await measureFaults(plan, state, pace.perSecond, steps, workspace);
+    await measureFaults(plan, shortlisted(), pace.perSecond, steps, workspace);
   } catch (thrown) {
     // Ctrl-C reaches every process in the terminal, so errors after it are spurious.
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
@@ -120,12 +138,19 @@ function resultsOf(
     const loads = plan.loads.map((load, at) => ({ load: { ...load, ...pace }, runs: runs[at] ?? [] }));
     const probed = freshness?.probed ?? null;
     const prediction = freshness && predictSystem(system, freshness.surroundings);
-    const results = realResultsOf({ ...state, loads, probed, prediction });
+    const capacity = state.capacity && ranked(state.capacity, loaded);
+    const results = realResultsOf({ ...state, capacity, loads, probed, prediction });
     const overhead = undelayed.runs.length > 0 && { overhead: overheadOf(undelayed.runs) };
     const timing = !isFromEarlierRelease(state) && { timing: timingOf(system) };
     return [system.subject.name, { ...results, ...overhead, ...timing }] as const;
   });
   return new Map([...unresponsiveResults, ...measured]);
+}
+
+function ranked(capacity: Capacity, all: readonly SubjectState[]): Capacity {
+  if (capacity.repetitions === undefined) return capacity;
+  const slower = all.filter((other) => other.capacity !== null && isFaster(capacity, other.capacity));
+  return { ...capacity, fasterThan: slower.map(({ system }) => system.subject.name) };
 }
 
 /** Journals only an undisturbed result. */
@@ -160,10 +185,42 @@ async function measureCapacities(
   }
 }
 
+async function repeatCapacities(
+  { config: { seed }, loads: [load], effort }: BenchPlan,
+  all: readonly SubjectState[],
+  steps: BenchSteps,
+  clusters: Clusters,
+): Promise<void> {
+  // A search from an earlier release's journal has already set the rate of other runs in it.
+  const searched = all.flatMap((state) => {
+    const search = state.capacity;
+    return search?.repetitions && search.perSecond > 0
+      ? [{ state, search, attempts: [] as (Repetition | null)[] }]
+      : [];
+  });
+  const settings = { seed, effort, readShare: load?.readShare ?? 0.5 };
+  const prng = createPrng(seed).fork('repetitions');
+  for (let round = 0; round < repetitionRounds; round++) {
+    for (const { state, search, attempts } of prng.shuffle(searched)) {
+      const { name } = state.system.subject;
+      const description = message('bench-measuring-throughput', { name });
+      attempts.push(
+        await measureStep(steps, clusters, `repetition ${name}, round ${round}`, description, {
+          measure: (watched) => repetitionOf(state.system, search, { ...watched, ...settings }),
+        }),
+      );
+      state.capacity = withRepetitions(search, attempts);
+    }
+  }
+  for (const { system, capacity } of all)
+    if (capacity?.failedSteps)
+      steps.warn(message('bench-step-served-nothing', { name: system.subject.name }));
+}
+
 async function measureLoads(
   { config: { seed }, loads, pairs, effort, modes }: BenchPlan,
   all: readonly SubjectState[],
-  perSecond: number,
+  { perSecond, lastsMs }: { readonly perSecond: number; readonly lastsMs: number },
   steps: BenchSteps,
   clusters: Clusters,
 ): Promise<void> {
@@ -176,6 +233,7 @@ async function measureLoads(
           loadOnce(system, {
             ...watched,
             ...effort.real.run,
+            lastsMs,
             load: { ...load, perSecond },
             // All subjects of a block get the same requests.
             seed: seed + block,
@@ -183,7 +241,7 @@ async function measureLoads(
             ...(steps.isBehindSchedule && { repeatsMax: 0 }),
           }),
       });
-      for (const { system, runs, undelayed } of prng.fork(`${block}/${at}`).shuffle(all)) {
+      for (const { system, runs, undelayed, isLatencyOnly } of prng.fork(`${block}/${at}`).shuffle(all)) {
         const { name } = system.subject;
         const description = message('bench-measuring-latency', {
           name,
@@ -201,7 +259,7 @@ async function measureLoads(
           ),
         );
         // Directly after the run that it is compared with, because the machine's speed drifts.
-        if (!modes.sim || at > 0 || !effort.real.overheadRounds.includes(block)) continue;
+        if (!modes.sim || isLatencyOnly || at > 0 || !effort.real.overheadRounds.includes(block)) continue;
         const step = `overhead ${name}, block ${block}` as const;
         undelayed.runs.push(
           await measureStep(
@@ -235,36 +293,51 @@ async function measureFreshness(
   });
 }
 
-/** These measurements are insensitive to machine noise, so they need no interleaving. */
+/** The most nodes that run at once under faults, unless two clusters have more. */
+const nodesAtOnce = 9;
+
+/** These measurements are insensitive to machine noise, so they need no interleaving, and can overlap. */
 async function measureFaults(
   plan: BenchPlan,
-  state: SubjectState,
+  all: readonly SubjectState[],
   perSecond: number,
   steps: BenchSteps,
   workspace: Workspace,
 ): Promise<void> {
-  const { system } = state;
-  const { name } = system.subject;
   const { seed } = plan.config;
   const [load] = plan.loads;
   if (load === undefined) return;
-  const availability = async (): Promise<void> => {
-    const description = message('bench-measuring-availability', { name });
-    state.failures = await measureStep(steps, workspace, `failures ${name}`, description, {
-      measure: (watched) => failuresOf(system, { ...watched, seed, load: { ...load, perSecond } }),
-    });
+  const pending = all.flatMap((state) => {
+    const system = systemOf(plan, state.system.subject);
+    const { name } = system.subject;
+    const availability = async (): Promise<void> => {
+      const description = message('bench-measuring-availability', { name });
+      state.failures = await measureStep(steps, workspace, `failures ${name}`, description, {
+        measure: (watched) => failuresOf(system, { ...watched, seed, load: { ...load, perSecond } }),
+      });
+    };
+    const guarantee = async (): Promise<void> => {
+      const description = message('bench-checking-guarantee', { name });
+      state.verdict = await measureStep(steps, workspace, `verdict ${name}`, description, {
+        ...ofVerdict,
+        measure: (watched) => verdictOf(system, watched),
+      });
+    };
+    return [availability, guarantee];
+  });
+  const nodes = Math.max(...all.map(({ system }) => system.description.roster.all.length));
+  const overlaps = all.every(({ system }) => sharesMachine(plan, system));
+  const lanes = overlaps ? Math.max(2, Math.floor(nodesAtOnce / nodes)) : 1;
+  const errors: unknown[] = [];
+  const work = async (): Promise<void> => {
+    while (errors.length === 0 && pending.length > 0)
+      await pending
+        .shift()?.()
+        .catch((error: unknown) => errors.push(error));
   };
-  const guarantee = async (): Promise<void> => {
-    const description = message('bench-checking-guarantee', { name });
-    state.verdict = await measureStep(steps, workspace, `verdict ${name}`, description, {
-      ...ofVerdict,
-      measure: (watched) => verdictOf(system, watched),
-    });
-  };
-  if (!sharesMachine(plan, system)) return availability().then(guarantee);
-  // Both must have stopped their clusters before an error is passed on.
-  for (const result of await Promise.allSettled([guarantee(), availability()]))
-    if (result.status === 'rejected') throw result.reason;
+  // All must have stopped their clusters before an error is passed on.
+  await Promise.all(Array.from({ length: lanes }, work));
+  if (errors.length > 0) throw errors[0];
 }
 
 /** Only reference nodes can have several clusters at once: other systems may use fixed ports. */

@@ -1,8 +1,10 @@
 /**
  * Keeps one cluster per system running between measurements. A Node process responds two to three times more slowly until V8 has
  * compiled its hot paths, which takes longer than a short run lasts. Warming up each cluster once is faster than warming up a new
- * one for every run.
+ * one for every run. Systems that differ only in the quorum sizes that their requests carry share a cluster.
  */
+import { sizedOperations } from '../../client/profiles/quorum.ts';
+import { transportOf } from '../../contract/transport.ts';
 import { DisturbanceWatch } from '../../runtime/process/disturbanceWatch.ts';
 import type { BenchSystem } from '../system.ts';
 import { withFreshCluster, type FreshCluster, type Workspace } from './freshCluster.ts';
@@ -35,11 +37,29 @@ export async function withCluster<T>(
   return use(await clusters.warm.of(system));
 }
 
+/** The reference quorum nodes take r and w with each request. Other systems are returned as they are. */
+export function withSizesInRequests(system: BenchSystem): BenchSystem {
+  const { target, model, config, profile } = system;
+  const { r, w } = config.options;
+  const takesSizes =
+    target.isSimulatable && model.name === 'quorum' && transportOf(config.options) === 'http';
+  if (!takesSizes || !r || !w) return system;
+  const operations = { ...profile.operations, ...sizedOperations };
+  return { ...system, profile: { ...profile, operations, options: { ...profile.options, r, w } } };
+}
+
+/** The same for systems that can share a cluster. */
+function clusterKey({ subject, config, profile, network }: BenchSystem): string {
+  const { r: _r, w: _w, ...others } = config.options;
+  const options = profile.operations.read === sizedOperations.read ? others : config.options;
+  return JSON.stringify([subject.model, config.nodes, options, network]);
+}
+
 export class WarmClusters {
   /** Since the last `close`. A cluster can also be disturbed while another is measured. */
   watch = new DisturbanceWatch();
   private readonly workspace: Workspace;
-  private readonly started = new Map<BenchSystem, Promise<FreshCluster>>();
+  private readonly started = new Map<string, Promise<FreshCluster>>();
   private readonly stops: (() => Promise<void>)[] = [];
 
   constructor(workspace: Workspace) {
@@ -48,8 +68,9 @@ export class WarmClusters {
 
   /** Starts and warms up the cluster on first use. */
   of(system: BenchSystem): Promise<FreshCluster> {
-    const cluster = this.started.get(system) ?? this.start(system);
-    this.started.set(system, cluster);
+    const key = clusterKey(system);
+    const cluster = this.started.get(key) ?? this.start(system);
+    this.started.set(key, cluster);
     return cluster;
   }
 

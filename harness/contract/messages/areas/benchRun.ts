@@ -114,6 +114,15 @@ export const benchRunMessages = {
     en: () => 'no system responded',
     es: () => 'ningún sistema respondió',
   }),
+  'bench-latency-only': entry({
+    en: () => 'only latency was measured on real processes',
+    es: () => 'en procesos reales solo se midió la latencia',
+  }),
+  'bench-step-served-nothing': entry<Texts<'name'>>({
+    en: ({ name }) => `${name}: a step of the throughput measurement served nothing, twice, and is left out`,
+    es: ({ name }) =>
+      `${name}: un paso de la medición del rendimiento no atendió nada, dos veces, y se descarta`,
+  }),
   'bench-interrupted': entry({
     en: () => 'interrupted before the run with faults',
     es: () => 'se interrumpió antes de la ejecución con fallos',

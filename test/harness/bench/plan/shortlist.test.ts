@@ -1,5 +1,6 @@
 /** Which configurations are measured on real processes. */
 import assert from 'node:assert/strict';
+import { planBench } from '../../../../harness/bench/plan/plan.ts';
 import { shortlistOf } from '../../../../harness/bench/plan/shortlist.ts';
 import { load, measured, subject, times } from './measured.ts';
 
@@ -35,5 +36,20 @@ describe('the shortlist for real processes', () => {
 
   it('has all subjects if there are at most four', () => {
     assert.equal(shortlistOf(results.slice(0, 4), []).length, 4);
+  });
+});
+
+describe('the grid whose latency real processes measure', () => {
+  const gridOf = (config: Partial<Parameters<typeof planBench>[0]>): readonly string[] =>
+    planBench({ set: [], sweep: [], seed: 1, ...config }).latencyGrid.map(({ name }) => name);
+
+  it('has every pair of one round, or of the protocol that the user fixed', () => {
+    assert.equal(gridOf({}).filter((name) => name.includes('one-round')).length, 9);
+    assert.equal(gridOf({ nodes: 5 }).length, 25);
+    assert.equal(gridOf({ set: ['readRepair=sync'] }).length, 9);
+  });
+
+  it('is empty without real processes, and for other models', () => {
+    assert.deepEqual([gridOf({ sim: true }), gridOf({ model: 'raft' })], [[], []]);
   });
 });

@@ -6,7 +6,9 @@ import { failuresOf } from '../../../../harness/bench/processes/failures.ts';
 import { verdictOf } from '../../../../harness/bench/processes/faultyRun.ts';
 import { freshnessOf } from '../../../../harness/bench/processes/freshness.ts';
 import { loadOnce, type LoadSettings } from '../../../../harness/bench/processes/loadOnce.ts';
-import { WarmClusters } from '../../../../harness/bench/processes/warmClusters.ts';
+import { WarmClusters, withSizesInRequests } from '../../../../harness/bench/processes/warmClusters.ts';
+import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
+import type { BenchSystem } from '../../../../harness/bench/system.ts';
 import { Interrupted } from '../../../../harness/contract/exit.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { systemFor } from './systemFor.ts';
@@ -44,14 +46,23 @@ describe('a measurement on real processes', function () {
     assert.deepEqual(readdirSync(folder), []);
   });
 
-  it('reuses a warm cluster without mixing the histories of its runs, and then removes it', async () => {
-    const system = systemFor('quorum', 2, 'r=2', 'w=2');
+  it('serves two quorum sizes from one warm cluster without mixing their histories, and then removes it', async () => {
+    const [system, ofOne] = [2, 1].map((r) => ({
+      ...withSizesInRequests(
+        systemFor('quorum', 2, `r=${r}`, `w=${3 - r}`, 'readRepair=off', 'timestamps=wall'),
+      ),
+      network: networkNamed('20ms'),
+    })) as [BenchSystem, BenchSystem];
     const warm = new WarmClusters(settings);
     try {
-      for (const seed of [1, 2]) {
-        const { verdict, write } = await loadOnce(system, { ...settings, warm, seed, lastsMs: 300 });
-        assert.ok(write.count > 0);
-        assert.equal(verdict.linearizable, true);
+      for (const [seed, one] of [system, ofOne].entries()) {
+        const { read, write, versions } = await loadOnce(one, { ...settings, warm, seed, keys: 8 });
+        // Only a quorum of two waits for the round trip of 40 ms.
+        const waits = [read, write].map(
+          ({ service }) => LatencyHistogram.decode(service.histogram).msAt(10) >= 40,
+        );
+        assert.deepEqual(waits, one === system ? [true, false] : [false, true]);
+        assert.equal(versions.shares.length, 1);
         assert.equal(readdirSync(folder).length, 1);
       }
       assert.equal((await warm.of(system)).nextKeyPrefix(), 'load4-');
