@@ -235,6 +235,17 @@ describe('per-request consistency levels', () => {
     assert.equal(cluster.response(again)?.type, 'written');
   });
 
+  it("r and w replace the node's, in both phases, and cannot exceed n", () => {
+    const cluster = new Stepper(5);
+    cluster.crash(n5);
+    const outcomes = [{ r: 4, w: 4 }, { r: 5, w: 1 }, { r: 1, w: 5 }, { r: 6 }].map((sizes) => {
+      const write = cluster.request(n1, { type: 'write', key: 'x', value: 1, ...sizes });
+      cluster.run(1000);
+      return cluster.response(write)?.type;
+    });
+    assert.deepEqual(outcomes, ['written', 'no-quorum', 'no-quorum', 'no-quorum']);
+  });
+
   it("the node's level is the default", () => {
     const cluster = new Stepper(3, { options: { level: 'ONE' } });
     cluster.isolate(n1);

@@ -23,6 +23,8 @@ describe('quorum over HTTP', () => {
   for (const [method, path, body, expected] of [
     ['GET', '/client_read/k%2F1', undefined, { type: 'read', key: 'k/1' }],
     ['GET', '/client_read/k?level=ALL', undefined, { type: 'read', key: 'k', level: 'ALL' }],
+    ['GET', '/client_read/k?r=4&w=2', undefined, { type: 'read', key: 'k', r: 4, w: 2 }],
+    ['POST', '/client_write', { key: 'k', value: 1, w: 4 }, { type: 'write', key: 'k', value: 1, w: 4 }],
     ['POST', '/client_write', { key: 'k', value: [1] }, { type: 'write', key: 'k', value: [1] }],
     [
       'POST',
@@ -61,6 +63,8 @@ describe('quorum over HTTP', () => {
   for (const [method, path, body, status] of [
     ['GET', '/client_read/k?level=SOME', undefined, 400],
     ['GET', '/client_read/k?level=', undefined, 400],
+    ['GET', '/client_read/k?r=0', undefined, 400],
+    ['POST', '/client_write', { key: 'k', value: 1, w: 1.5 }, 400],
     ['GET', '/client_read/k?depth=1', undefined, 400],
     ['GET', '/client_read/%zz', undefined, 400],
     ['POST', '/client_read/k', {}, 405],
