@@ -100,6 +100,19 @@ describe('comparison with a baseline', () => {
     assert.deepEqual(found('my-store', 10), ['write.p50', 'write.p99']);
   });
 
+  it("does not take a grid's higher rate for a regression of a reference model, but excuses no program", () => {
+    const at = (name: string, perSecond: number, factor: number): BenchResults => {
+      const runs = normal.map((ms, block) => run(block, factor * ms));
+      return results(subject(name, { real: measured({ loads: [load({ perSecond, runs })] }) }));
+    };
+    const isWorse = (name: string, perSecond: number): boolean =>
+      regressionsSince(at(name, 120, 1), at(name, perSecond, 1.5)).length > 0;
+    assert.deepEqual(
+      [isWorse('quorum', 300), isWorse('quorum', 120), isWorse('my-store', 300)],
+      [false, true, true],
+    );
+  });
+
   it('lists the figures that have too few samples', () => {
     const few = only({ loads: [load({ write: times({ p50: 5 }) })] });
     assert.match(
