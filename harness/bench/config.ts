@@ -15,7 +15,8 @@ export interface BenchConfig {
   readonly submission?: string;
   /** A database, or a file with a test or a system definition. */
   readonly system?: string;
-  readonly nodes?: number;
+  /** One size, or several that are comma-separated. */
+  readonly nodes?: number | string;
   /** `option=value` */
   readonly set: readonly string[];
   /** `option=a,b` or `option=a..b` */

@@ -7,6 +7,8 @@
  *     bench.json         the results
  *     bench.html         the report
  *     bench.csv          the results as a table
+ *     table.csv          the main figures, for a document
+ *     plots/             the report's charts, as SVG
  *     counterexamples/   scenarios that are not linearizable
  *     environment.json   machine, commit and time
  *   runs/latest-bench    → the newest

@@ -1,6 +1,9 @@
 /** The `answers` of bench.json. harness/decision ranks the subjects, and reports/bench/decision puts that into words. */
 import { recommendedFreshAfterMs } from '../decision/choice.ts';
-import { answerOf } from '../../reports/bench/decision/answer.ts';
+import { cheapest, ranked } from '../decision/ranking.ts';
+import type { Requirements } from '../decision/requirements.ts';
+import { viewsBySize } from '../../reports/bench/sizes.ts';
+import { answerOf, type DecisionData } from '../../reports/bench/decision/answer.ts';
 import { caveatsOf } from '../../reports/bench/decision/caveats.ts';
 import { decisionOf } from '../../reports/bench/decision/data.ts';
 import type { Profile } from '../decision/profile.ts';
@@ -12,15 +15,31 @@ export function withAnswers(results: Omit<BenchResults, 'answers'>): BenchResult
   const view = viewOf({ ...results, answers: [] }, {});
   const guarantee = results.requirements?.guarantee;
   const isLinearizable = guarantee === undefined || guarantee === 'linearizable';
-  const answers = [recommendationFor(isLinearizable ? 'linearizable' : 'guarantee', view)];
-  if (guarantee === undefined) answers.push(recommendationFor('fresh', view));
-  return { ...results, answers };
+  const question = isLinearizable ? 'linearizable' : 'guarantee';
+  const sizes = viewsBySize(view);
+  const questions = guarantee === undefined ? ([question, 'fresh'] as const) : ([question] as const);
+  const overall = questions.map((one) => recommendationFor(one, bestSize(one, sizes)));
+  const bySize = sizes.flatMap((one) =>
+    one.size ? [{ ...recommendationFor(question, one), size: one.size.count }] : [],
+  );
+  return { ...results, answers: [...overall, ...bySize] };
+}
+
+function requirementsFor(question: Recommendation['question'], { initial }: DecisionData): Requirements {
+  return question === 'fresh' ? { ...initial, staleness: recommendedFreshAfterMs } : initial;
+}
+
+/** The size whose own recommendation ranks first, or the smallest if none has one. */
+function bestSize(question: Recommendation['question'], sizes: readonly BenchView[]): BenchView {
+  const decisions = sizes.map(decisionOf);
+  const bests = decisions.map((data) => ranked(data.profiles, requirementsFor(question, data), 1));
+  const [winner] = cheapest(bests.flat(), decisions[0]!.initial, 1);
+  return sizes.find((_, at) => bests[at]?.[0]?.name === winner?.name)!;
 }
 
 function recommendationFor(question: Recommendation['question'], view: BenchView): Recommendation {
   const data = decisionOf(view);
-  const staleness = question === 'fresh' ? recommendedFreshAfterMs : data.initial.staleness;
-  const requirements = { ...data.initial, staleness } as const;
+  const requirements = requirementsFor(question, data);
   const answer = answerOf(data, 'en', requirements);
   const { best, runnerUp, ties } = answer;
   const idOf = (profile: Profile): string =>

@@ -1,6 +1,6 @@
 /** Turns measurements into bench.json, and writes the result files. */
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { projectFile } from '../build/projectFile.ts';
 import type { BenchResults, Measured, SubjectResults } from '../contract/bench.ts';
 import { ProgramError } from '../contract/exit.ts';
@@ -21,6 +21,7 @@ import { defaultSweeps } from './plan/setup.ts';
 import { estimateOf } from './deployment/formula.ts';
 import { protocols } from './deployment/protocols.ts';
 import { smallestClusterFor } from './deployment/smallestCluster.ts';
+import { shortTable } from '../../reports/bench/shortTable.ts';
 import { viewOf } from '../../reports/bench/view.ts';
 import type { PageOptions } from '../../reports/bench/report.tsx';
 
@@ -120,8 +121,14 @@ export async function writeResults(
   writeCounterexamples(folder, results);
   folder.write('environment.json', `${JSON.stringify(metadata, null, 2)}\n`);
   // Imported late, because loading the renderer takes as long as rendering.
-  const { renderBench } = await import('../../reports/bench/report.tsx');
-  folder.write('bench.html', renderBench(results, metadata, page));
+  const { renderBench, plotsOf } = await import('../../reports/bench/report.tsx');
+  const html = renderBench(results, metadata, page);
+  folder.write('bench.html', html);
+  folder.write('table.csv', shortTable(viewOf(results, {}, page.language)));
+  for (const [name, svg] of plotsOf(html)) {
+    mkdirSync(folder.file('plots'), { recursive: true });
+    folder.write(`plots/${name}`, svg);
+  }
 }
 
 export function benchJson(results: BenchResults): string {

@@ -33,7 +33,7 @@ export interface BenchOptions extends Partial<Omit<BenchConfig, 'isLegacy'>> {
   readonly jobs?: number;
   /** Where the result folder is created; `runs` by default. */
   readonly out?: string;
-  /** Of bench.html. The other files are the same in every language. */
+  /** Of bench.html, table.csv and the plots. The other files are the same in every language. */
   readonly language?: Language;
   /** Stops early. The outcome then has partial results. */
   readonly signal?: AbortSignal;
@@ -130,9 +130,10 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
 function checkLimits(options: BenchOptions): void {
   for (const name of Object.keys(benchLimits) as (keyof typeof benchLimits)[]) {
     const [min, max] = benchLimits[name];
-    const value = options[name] ?? min;
-    if (!Number.isInteger(value) || value < min || value > max)
-      throw new UsageError(message('bench-out-of-range', { name, min, max, value }));
+    const given = options[name] ?? min;
+    for (const value of typeof given === 'string' ? given.split(',').map(Number) : [given])
+      if (!Number.isInteger(value) || value < min || value > max)
+        throw new UsageError(message('bench-out-of-range', { name, min, max, value }));
   }
   const { failureProbability = 0 } = options;
   if (!(failureProbability >= 0 && failureProbability < 1))

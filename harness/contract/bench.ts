@@ -31,7 +31,7 @@ export interface BenchResults {
   readonly subjects: readonly SubjectResults[];
   /** Measured on real processes. At most six. */
   readonly comparisons: readonly Comparison[];
-  /** The first is the recommendation. */
+  /** The first is the recommendation. If several sizes are compared, those with `size` follow at the end. */
   readonly answers: readonly Recommendation[];
   /** Present if no subject survives enough, but a cluster of another size or with other quorums would. */
   readonly smallestCluster?: SmallestCluster;
@@ -421,11 +421,13 @@ export interface Comparison {
 export interface Recommendation {
   /** With `--guarantee` there is one answer, and `guarantee` stands for any level but linearizable. */
   readonly question: 'linearizable' | 'fresh' | 'guarantee';
+  /** It is the answer for one of several sizes: this `n` if that was swept, and otherwise this many nodes. */
+  readonly size?: number;
   /** The cheapest subject that meets the requirement, or null if none does. */
   readonly subject: string | null;
   /** Starts with the name that the report gives the subject, if there is one. */
   readonly sentence: string;
-  /** A sentence on which of the subject's figures were measured, and which computed. */
+  /** A sentence on which of the subject's figures were simulated, measured or computed. */
   readonly basis?: string;
   /** Caveats and alternatives, one sentence each. */
   readonly details: readonly string[];

@@ -24,7 +24,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
   const mode = modes.find((one) => view.subjects.some((subject) => stepsOf(subject, one).length > 1));
   if (mode === undefined) return null;
   const subjects = view.subjects.filter((subject) => stepsOf(subject, mode).length > 0);
-  const group = lineGroupOf(subjects);
+  const group = lineGroupOf(view, subjects, mode);
   const steps = subjects.flatMap((subject) => stepsOf(subject, mode));
   const linesOf = (pointOf: (step: Step) => Line['points']): Line[] =>
     subjects.map((subject) => ({ subject, points: stepsOf(subject, mode).flatMap(pointOf) }));
@@ -46,6 +46,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
           title={words.operationsPerSecond}
           description={words.aboutThroughput}
           xName={xName}
+          yName={words.perSecond}
           xTicks={xTicks}
           yTicks={yRate.ticks(5).map((rate) => ({ at: yRate(rate), text: count(rate, language) }))}
           lines={linesOf(({ clients: number, perSecond }) => [[number, perSecond]])}
@@ -59,6 +60,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
             title={words.medianLatency}
             description={words.aboutMedianLatency}
             xName={xName}
+            yName={words.logLatency}
             xTicks={xTicks}
             yTicks={latencyTicks(yTime, language)}
             lines={linesOf(({ clients: number, p50 }) => (p50 ? [[number, p50]] : []))}

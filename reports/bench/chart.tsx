@@ -1,13 +1,16 @@
-/** Shared chart components: frame, grid, axes and non-overlapping line labels. */
+/** Shared chart components: frame, grid, axes, legend and non-overlapping line labels. A chart must make sense in a file of its own. */
 import type { ComponentChildren, JSX } from 'preact';
 import { milliseconds } from '../data/format.ts';
+import { useWords } from '../page/language.ts';
+import { controlWords } from './words/control.ts';
 import { round } from '../plots/round.ts';
 import type { Language } from '../../harness/contract/language.ts';
 
 /** In SVG units; the page scales the chart to the width of a column. */
 const chartWidth = 560;
-const chartHeight = 300;
-const margin = { left: 70, right: 14, top: 26, bottom: 40 };
+/** Without the legend. */
+const chartHeight = 324;
+const margin = { left: 70, right: 14, top: 46, bottom: 44 };
 export const plotHeight = chartHeight - margin.top - margin.bottom;
 export const plotWidth = chartWidth - margin.left - margin.right;
 
@@ -24,63 +27,144 @@ export function latencyTicks(
   const [from = 1, to = 1] = scale.domain();
   const powers: number[] = [];
   for (let power = Math.floor(Math.log10(from)); 10 ** power <= to; power++) powers.push(10 ** power);
-  const values = powers.length > 3 ? powers : powers.flatMap((power) => [power, 2 * power, 5 * power]);
+  const values = to > 2000 * from ? powers : powers.flatMap((power) => [power, 2 * power, 5 * power]);
   return values
     .filter((ms) => ms >= from && ms <= to)
     .map((ms) => ({ at: scale(ms), text: milliseconds(ms, language) }));
 }
 
+export interface LegendEntry {
+  /** Drawn around the origin. */
+  readonly mark: JSX.Element;
+  readonly text: string;
+}
+
 export interface ChartProps {
+  /** Also the name of its file. */
   readonly id: string;
   readonly title: string;
+  /** Whether its figures are simulated, measured or computed. */
+  readonly source: string;
   /** A one-sentence summary of the chart and its main numbers, for screen readers. */
   readonly description: string;
   readonly xTicks: readonly Tick[];
   readonly yTicks: readonly Tick[];
   readonly xName: string;
+  readonly yName: string;
+  readonly legend?: readonly LegendEntry[];
+  /** Drawn below the grid. */
+  readonly background?: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-export function Chart({ id, title, description, xTicks, yTicks, xName, children }: ChartProps): JSX.Element {
+const legendPitch = 18;
+/** Approximate widths of a letter. */
+const letterWidths = { legend: 6.4, title: 8 };
+
+/** Fills lines from the left. */
+function placed(legend: readonly LegendEntry[]): readonly (LegendEntry & Record<'x' | 'y', number>)[] {
+  let [x, y] = [0, chartHeight + 8];
+  return legend.map((entry) => {
+    const width = 38 + entry.text.length * letterWidths.legend;
+    if (x > 0 && x + width > chartWidth) [x, y] = [0, y + legendPitch];
+    x += width;
+    return { ...entry, x: round(x - width + 14), y };
+  });
+}
+
+export function Chart(props: ChartProps): JSX.Element {
+  const words = useWords(controlWords);
+  const { id, title, source, description, legend = [], background, children } = props;
+  const entries = placed(legend);
+  const height = (entries.at(-1)?.y ?? chartHeight - 12) + 12;
+  const titleScale = Math.min(1, (chartWidth - 12) / (title.length * letterWidths.title));
   return (
     <div class="scroll">
       <svg
         class="plot chart"
         id={id}
-        viewBox={`0 0 ${chartWidth} ${chartHeight}`}
+        width={chartWidth}
+        height={height}
+        viewBox={`0 0 ${chartWidth} ${height}`}
         role="img"
         aria-labelledby={`${id}-t ${id}-d`}
       >
         <title id={`${id}-t`}>{title}</title>
         <desc id={`${id}-d`}>{description}</desc>
-        <text class="plot-title" y={14}>
+        <rect class="paper" width={chartWidth} height={height} />
+        <text class="plot-title" transform={`translate(6 17) scale(${titleScale.toFixed(2)})`}>
           {title}
         </text>
+        <text class="tick remark" x={6} y={34}>
+          {source}
+        </text>
         <g transform={`translate(${margin.left} ${margin.top})`}>
-          {yTicks.map(({ at, text }) => (
-            <g key={text}>
-              <line class="grid" x2={plotWidth} y1={round(at)} y2={round(at)} />
-              <text class="tick" x={-8} y={round(at) + 4} text-anchor="end">
-                {text}
-              </text>
-            </g>
-          ))}
-          {xTicks.map(({ at, text }) => (
-            <g key={text}>
-              <line class="grid" x1={round(at)} x2={round(at)} y2={plotHeight} />
-              <text class="tick" x={round(at)} y={plotHeight + 17} text-anchor="middle">
-                {text}
-              </text>
-            </g>
-          ))}
-          <text class="tick" x={plotWidth / 2} y={plotHeight + 36} text-anchor="middle">
-            {xName}
-          </text>
+          {background}
+          <Axes {...props} />
           {children}
         </g>
+        {entries.map(({ mark, text, x, y }) => (
+          <g key={text} class="key" transform={`translate(${x} ${y})`}>
+            {mark}
+            <text class="tick remark" x={12} y={4}>
+              {text}
+            </text>
+          </g>
+        ))}
       </svg>
+      <button class="save" type="button" aria-describedby={`${id}-t`}>
+        {words.savePng}
+      </button>
     </div>
   );
+}
+
+function Axes({ xTicks, yTicks, xName, yName }: ChartProps): JSX.Element {
+  return (
+    <>
+      {yTicks.map(({ at, text }) => (
+        <g key={text}>
+          <line class="grid" x2={plotWidth} y1={round(at)} y2={round(at)} />
+          <text class="tick" x={-6} y={round(at) + 4} text-anchor="end">
+            {text}
+          </text>
+        </g>
+      ))}
+      {xTicks.map(({ at, text }) => (
+        <g key={text}>
+          <line class="grid" x1={round(at)} x2={round(at)} y2={plotHeight} />
+          <text class="tick" x={round(at)} y={plotHeight + 17} text-anchor="middle">
+            {text}
+          </text>
+        </g>
+      ))}
+      <text class="tick" x={plotWidth / 2} y={plotHeight + 36} text-anchor="middle">
+        {xName}
+      </text>
+      <text
+        class="tick y-name"
+        transform={`translate(-57 ${plotHeight / 2}) rotate(-90)`}
+        text-anchor="middle"
+      >
+        {yName}
+      </text>
+    </>
+  );
+}
+
+/** A circle, a square, a triangle, a diamond, a triangle on its tip and a cross, each from its centre. */
+const markers = [
+  'm-3.2 0a3.2 3.2 0 1 0 6.4 0a3.2 3.2 0 1 0 -6.4 0z',
+  'm-2.7 -2.7h5.4v5.4h-5.4z',
+  'm0 -3.8l3.6 6.4h-7.2z',
+  'm0 -4l3.4 4l-3.4 4l-3.4 -4z',
+  'm0 3.8l3.6 -6.4h-7.2z',
+  'm-3.2 -3.2l6.4 6.4m0 -6.4l-6.4 6.4',
+];
+
+/** Each colour has a shape, which tells it from the others in grey. */
+export function markerPath(colour: number, x: number, y: number): string {
+  return `M${round(x)} ${round(y)}${markers[colour % markers.length]}`;
 }
 
 export interface Label {

@@ -10,7 +10,7 @@ import { decimal, share } from '../data/format.ts';
 import { round } from '../plots/round.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
-import { plotHeight } from './chart.tsx';
+import { markerPath, plotHeight } from './chart.tsx';
 import { Lines, linesWidth, type LineGroup } from './lines.tsx';
 import type { SubjectView } from './view.ts';
 import { chartWords } from './words/chart.ts';
@@ -36,6 +36,7 @@ export function Freshness({ group }: { readonly group: LineGroup }): JSX.Element
       .filter((point) => point.subject === subject)
       .map(({ afterMs, predicted, fresh }) => [afterMs, predicted ?? fresh] as const),
   }));
+  const isPredicted = points.some(({ predicted }) => predicted !== null);
   const summary = summaryOf(points, language);
   return (
     <div>
@@ -44,6 +45,16 @@ export function Freshness({ group }: { readonly group: LineGroup }): JSX.Element
         title={words.freshness}
         description={summary}
         xName={words.sinceWrite}
+        yName={words.freshReads}
+        legend={[
+          {
+            mark: <path class="interval colour-4" d={`M0 -7V7${markerPath(0, 0, 0)}`} />,
+            text: words.probes,
+          },
+          ...(isPredicted
+            ? [{ mark: <path class="line colour-4" d="M-8 0H8" />, text: words.prediction }]
+            : []),
+        ]}
         xTicks={delays.map((afterMs) => ({ at: x(afterMs), text: String(afterMs) }))}
         yTicks={y.ticks(5).map((value) => ({ at: y(value), text: share(value, language) }))}
         {...{ group, lines, x, y }}
@@ -51,15 +62,14 @@ export function Freshness({ group }: { readonly group: LineGroup }): JSX.Element
         {points.map(({ subject, fresh, low, high, afterMs }) => (
           <g key={`${subject.name} ${afterMs}`} class={`interval ${group.classOf(subject)}`}>
             <path d={`M${round(x(afterMs))} ${round(y(low))}V${round(y(high))}`} />
-            <circle cx={round(x(afterMs))} cy={round(y(fresh))} r={3.5}>
+            <path class="marker" d={markerPath(group.colourOf(subject), x(afterMs), y(fresh))}>
               <title>{words.probe(subject.name, afterMs, share(fresh, language))}</title>
-            </circle>
+            </path>
           </g>
         ))}
       </Lines>
       <p class="note">
-        {summary}{' '}
-        {points.some(({ predicted }) => predicted !== null) && <a href="#method">{words.unlikePaper}</a>}
+        {summary} {isPredicted && <a href="#method">{words.unlikePaper}</a>}
       </p>
     </div>
   );

@@ -19,7 +19,9 @@ export function Lesson({
   const words = useWords(gridWords);
   const protocol = plane.subjects[0]?.protocol;
   const [oneRound] = planes;
-  if (!protocol || !oneRound) return null;
+  // The grids of further sizes need no second explanation.
+  const isFirst = planes.find(({ subjects }) => subjects[0]?.protocol === protocol) === plane;
+  if (!protocol || !oneRound || !isFirst) return null;
   return (
     <div class="lesson">
       <h3>{protocol === 'one-round' ? words.oneRound : words.twoRounds}</h3>

@@ -1,10 +1,10 @@
-/** Charts with one line per subject. No two lines of a chart share both colour and dash pattern, up to 36 lines. */
+/** Charts with one line per subject. No two lines of a chart share both marker and dash pattern, up to 36 lines. */
 import { line } from 'd3-shape';
 import type { ComponentChildren, JSX } from 'preact';
-import type { Language } from '../../harness/contract/language.ts';
-import { spreadLabels, Chart, plotHeight, plotWidth, type Tick } from './chart.tsx';
-import { sizeOf, type Plane } from './planes.ts';
-import type { SubjectView } from './view.ts';
+import type { Mode } from '../../harness/contract/bench.ts';
+import { spreadLabels, Chart, markerPath, plotHeight, plotWidth, type ChartProps } from './chart.tsx';
+import { idsOf, sizeOf, titleOf, type Plane } from './planes.ts';
+import { sourceOf, type BenchView, type SubjectView } from './view.ts';
 import { chartWords } from './words/chart.ts';
 
 export interface Line {
@@ -17,9 +17,11 @@ export interface LineGroup {
   /** Suffixes for the id and the title of the chart. */
   readonly id: string;
   readonly title: string;
+  readonly source: string;
   /** Their names omit the part that is in the title. */
   readonly subjects: readonly SubjectView[];
   readonly classOf: (subject: SubjectView) => string;
+  readonly colourOf: (subject: SubjectView) => number;
 }
 
 /** The style sheet has this many colours, and as many dash patterns. */
@@ -29,29 +31,31 @@ function classes(colour: number, dashes: number): string {
   return `colour-${colour % lineStyles} dashes-${dashes % lineStyles}`;
 }
 
-export function lineGroupOf(subjects: readonly SubjectView[]): LineGroup {
+export function lineGroupOf(view: BenchView, subjects: readonly SubjectView[], mode: Mode): LineGroup {
   const classOf = (subject: SubjectView): string => {
     const at = subjects.indexOf(subject);
     return classes(at, at + Math.floor(at / lineStyles));
   };
-  return { id: '', title: '', subjects, classOf };
+  const colourOf = (subject: SubjectView): number => subjects.indexOf(subject);
+  return { id: '', title: '', source: sourceOf(view, mode), subjects, classOf, colourOf };
 }
 
 /** One group per plane, in which the colour shows r and the dash pattern w; without planes, a single group. */
-export function lineGroupsOf(
-  all: readonly SubjectView[],
-  planes: readonly Plane[] | null,
-  language: Language,
-): readonly LineGroup[] {
-  if (planes === null) return [lineGroupOf(all)];
-  return planes.map(labelledPart).map(({ name, rs, ws, subjects, isPart }, at) => ({
-    id: at === 0 ? '' : `-${at + 1}`,
-    title: (name === '' ? '' : `: ${name}`) + (isPart ? chartWords[language].selectedQuorums : ''),
-    subjects: subjects.map((one) =>
-      name === '' ? one : { ...one, name: `r=${sizeOf(one, 'r')} w=${sizeOf(one, 'w')}` },
-    ),
-    classOf: (one) => classes(rs.indexOf(sizeOf(one, 'r') ?? 0), ws.indexOf(sizeOf(one, 'w') ?? 0)),
-  }));
+export function lineGroupsOf(view: BenchView, planes: readonly Plane[] | null): readonly LineGroup[] {
+  const { language, mode } = view;
+  if (planes === null) return [lineGroupOf(view, view.subjects, mode)];
+  const ids = idsOf(planes);
+  return planes.map(labelledPart).map(({ rs, ws, subjects, isPart }, at) => {
+    const colourOf = (one: SubjectView): number => rs.indexOf(sizeOf(one, 'r') ?? 0);
+    return {
+      id: ids[at]!,
+      title: `: ${titleOf(planes[at]!, language)}${isPart ? chartWords[language].selectedQuorums : ''}`,
+      source: sourceOf(view, mode),
+      subjects: subjects.map((one) => ({ ...one, name: `r=${sizeOf(one, 'r')} w=${sizeOf(one, 'w')}` })),
+      classOf: (one) => classes(colourOf(one), ws.indexOf(sizeOf(one, 'w') ?? 0)),
+      colourOf,
+    };
+  });
 }
 
 /** Of a plane with too many lines to label: quorums of one, a majority and all, and the highlighted subjects. */
@@ -87,20 +91,19 @@ function labelOf({ isBroken, name }: SubjectView): string {
   return `${isBroken ? '✗ ' : ''}${name}`;
 }
 
-export function Lines(props: {
-  readonly id: string;
-  readonly title: string;
-  readonly description: string;
-  readonly xName: string;
+interface LinesProps extends Omit<ChartProps, 'source' | 'children'> {
   readonly group: LineGroup;
   readonly lines: readonly Line[];
   readonly x: (value: number) => number;
   readonly y: (value: number) => number;
-  readonly xTicks: readonly Tick[];
-  readonly yTicks: readonly Tick[];
-  /** Drawn on top of the lines. */
+  /** Drawn on top of the lines, instead of their markers. */
   readonly children?: ComponentChildren;
-}): JSX.Element {
+}
+
+/** A line has a marker at its end, and at every so many points before it. */
+const markerEvery = 6;
+
+export function Lines(props: LinesProps): JSX.Element {
   const { group, lines, x, y, children, id, title, ...frame } = props;
   const path = line<readonly [number, number]>()
     .x(([value]) => x(value))
@@ -113,11 +116,12 @@ export function Lines(props: {
   const labels = labelled.map(({ subject, points }) => ({
     y: y(points.at(-1)?.[1] ?? 0),
     text: labelOf(subject),
+    subject,
     className: `${group.classOf(subject)} ${markClassOf(subject)}`,
   }));
   const labelsX = linesWidth(lines.map(({ subject }) => subject)) + 8;
   return (
-    <Chart {...frame} id={id + group.id} title={title + group.title}>
+    <Chart {...frame} id={id + group.id} title={title + group.title} source={group.source}>
       {ordered.map(({ subject, points }) => (
         <path
           key={subject.name}
@@ -127,16 +131,39 @@ export function Lines(props: {
           <title>{subject.name}</title>
         </path>
       ))}
-      {children}
-      {spreadLabels(labels, plotHeight).map(({ y: at, text, className }) => (
+      {children ??
+        ordered.map(({ subject, points }) => (
+          <Markers
+            key={subject.name}
+            {...{ group, subject }}
+            at={points
+              .filter((_, at) => (points.length - 1 - at) % markerEvery === 0)
+              .map((point) => [x(point[0]), y(point[1])])}
+          />
+        ))}
+      {spreadLabels(labels, plotHeight).map(({ y: at, text, className, subject }) => (
         <g key={text}>
           <path class={`line ${className}`} d={`M${labelsX} ${Math.round(at)}h${sampleWidth}`} />
+          <Markers {...{ group, subject }} at={[[labelsX + sampleWidth / 2, Math.round(at)]]} />
           <text class={`line-name ${className}`} x={labelsX + sampleWidth + 4} y={Math.round(at) + 4}>
             {text.length > lettersMax ? `${text.slice(0, lettersMax - 1)}…` : text}
           </text>
         </g>
       ))}
     </Chart>
+  );
+}
+
+function Markers(props: {
+  readonly group: LineGroup;
+  readonly subject: SubjectView;
+  readonly at: Line['points'];
+}): JSX.Element {
+  const { group, subject, at } = props;
+  return (
+    <g class={`interval ${group.classOf(subject)}`}>
+      <path class="marker" d={at.map(([x, y]) => markerPath(group.colourOf(subject), x, y)).join('')} />
+    </g>
   );
 }
 

@@ -8,6 +8,7 @@ import { availabilityText } from '../data/availability.ts';
 import { count, milliseconds, share } from '../data/format.ts';
 import { readPercentOf, type SubjectView } from './view.ts';
 import { describeStopped } from './failureOutcome.ts';
+import { msAt, tailOf } from './tail.ts';
 import { metricWords } from './words/metric.ts';
 
 export interface Metric {
@@ -16,6 +17,8 @@ export interface Metric {
   readonly better: 'less' | 'more';
   /** Shades follow the value itself, not its logarithm. */
   readonly isLinear?: true;
+  /** Too noisy for the highest value to be marked as the best. */
+  readonly isUnranked?: true;
   /** Null if not measured, or if there are too few samples. */
   of(subject: SubjectView): number | null;
   text(value: number): string;
@@ -62,7 +65,7 @@ function fresh(afterMs: number, language: Language): Metric {
 /** More than `availabilityText` shows. */
 const ninesMax = 13;
 
-export function metricsIn(language: Language): readonly Metric[] {
+export function metricsIn(language: Language, tail = 99): readonly Metric[] {
   const words = metricWords[language];
   return [
     latency('read', words.readMedian, ({ response }) => response.at.p50, language, 'read'),
@@ -74,10 +77,11 @@ export function metricsIn(language: Language): readonly Metric[] {
       of: rankedMs,
       text: (value) => milliseconds(value, language),
     },
-    latency('p99', 'p99', ({ response }) => response.at.p99, language),
+    latency('tail', `p${tail}`, ({ response }) => msAt(response, tail), language),
     {
       id: 'throughput',
       name: words.throughput,
+      isUnranked: true,
       better: 'more',
       of: ({ measured }) => measured?.capacity?.perSecond ?? null,
       text: (value) => `${count(value, language)}/s`,
@@ -118,7 +122,7 @@ export const decidingMetrics: readonly string[] = ['mean', 'fresh-0', 'available
 /** The metrics that at least one subject has. Exact availabilities say more than a run with one node down. */
 export function measuredMetrics(subjects: readonly SubjectView[], language: Language): readonly Metric[] {
   const isExact = subjects.every(({ down }) => down !== null);
-  return metricsIn(language)
+  return metricsIn(language, tailOf(subjects.map(({ measured }) => measured)))
     .filter(({ id }) => id !== 'available' || !isExact)
     .filter((metric) => subjects.some((subject) => metric.of(subject) !== null));
 }

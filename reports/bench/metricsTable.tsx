@@ -5,6 +5,8 @@ import { describeLinearizability, measuredMetrics, shadeOf, shades, type Metric 
 import { SubjectName } from './subjectName.tsx';
 import { Shortened } from './table.tsx';
 import type { BenchView, SubjectView } from './view.ts';
+import { chartWords } from './words/chart.ts';
+import { gridWords } from './words/grid.ts';
 import { metricWords } from './words/metric.ts';
 
 export function MetricsTable({ view }: { readonly view: BenchView }): JSX.Element {
@@ -14,6 +16,7 @@ export function MetricsTable({ view }: { readonly view: BenchView }): JSX.Elemen
   return (
     <Shortened rows={view.subjects.length}>
       <table class="figures bars-table">
+        <caption class="note">{gridWords[language].sources(chartWords[language][view.mode])}</caption>
         <thead>
           <tr>
             <td />
@@ -56,7 +59,7 @@ function BarCell({
   const value = figure.of(subject);
   if (value === null) return <td class="missing">{words.missing}</td>;
   const most = Math.max(...view.subjects.map((other) => figure.of(other) ?? 0));
-  const isBest = shadeOf(figure, value, view.subjects) === shades;
+  const isBest = !figure.isUnranked && shadeOf(figure, value, view.subjects) === shades;
   return (
     <td class={isBest ? 'best' : undefined}>
       {figure.isLowerBound?.(subject) && '≥ '}

@@ -7,10 +7,10 @@ import { useLanguage, useWords } from '../page/language.ts';
 import { decimal } from '../data/format.ts';
 import { latencyTicks, plotHeight } from './chart.tsx';
 import { Lines, linesWidth, type Line, type LineGroup } from './lines.tsx';
+import { kinds } from './tail.ts';
 import { chartWords } from './words/chart.ts';
 import { loadFor } from '../../harness/decision/findings.ts';
 
-const kinds = ['read', 'write'] as const;
 const ticks = [0, 90, 99, 99.9, 99.99, 99.999];
 
 /** 90 % is 1, 99 % is 2 … */
@@ -48,6 +48,7 @@ export function PercentileCurves({ groups }: { readonly groups: readonly LineGro
           title={kind === 'read' ? words.readLatency : words.writeLatency}
           description={kind === 'read' ? words.aboutReadLatency : words.aboutWriteLatency}
           xName={words.percentile}
+          yName={words.logLatency}
           xTicks={ticks
             .filter((percentile) => ninesOf(percentile) <= most + 0.01)
             .map((percentile) => ({ at: x(percentile), text: decimal(`${percentile} %`, language) }))}

@@ -10,11 +10,13 @@ import { MetricsTable } from './metricsTable.tsx';
 import { Counterexamples, LinearizabilityLink } from './counterexamples.tsx';
 import { Lesson } from './lesson.tsx';
 import { OverlapLegend } from './overlap.tsx';
-import { subjectAt, isAbd, formatQuorum, type Plane } from './planes.ts';
+import { subjectAt, isAbd, formatQuorum, titleOf, type Plane } from './planes.ts';
+import { viewsBySize } from './sizes.ts';
+import { msAt, responseOf, tailOf } from './tail.ts';
 import { Badges } from './subjectName.tsx';
 import type { BenchView, SubjectView } from './view.ts';
+import { chartWords } from './words/chart.ts';
 import { gridWords } from './words/grid.ts';
-import { loadFor } from '../../harness/decision/findings.ts';
 
 export function Planes({
   view,
@@ -31,7 +33,9 @@ export function Planes({
       <h2>{words.allConfigurations}</h2>
       <div class="choosing">
         <MetricSelector figures={shown} />
-        <p class="note choice-note">{words.aboutColours}</p>
+        <p class="note choice-note">
+          {words.aboutColours} {words.sources(chartWords[language][view.mode])}
+        </p>
         {planes.map((plane) => (
           <>
             <Lesson plane={plane} planes={planes} />
@@ -75,6 +79,7 @@ function PlaneTable({
   const language = useLanguage();
   const words = useWords(gridWords);
   const { name, rs, ws, n } = plane;
+  const hasSizes = viewsBySize(view).length > 1;
   // With ABD, both reads and writes use both quorums.
   const [readText, writeText] = plane.subjects.every(isAbd)
     ? [words.queries, words.storedOn]
@@ -82,9 +87,9 @@ function PlaneTable({
   return (
     <div class="scroll plane-scroll">
       <table class={`plane of-${Math.min(ws.length, 7)}`}>
-        {name !== '' && !plane.subjects[0]?.protocol && (
+        {(plane.subjects[0]?.protocol ? hasSizes : name !== '') && (
           <caption>
-            {name}
+            {titleOf(plane, language)}
             {/* The selector may be off screen. */}
             {figures.map(({ id, name: metric }) => (
               <span key={id} class={`metric ${id}`}>
@@ -168,21 +173,27 @@ function Cell({
           </div>
         );
       })}
-      <CellDetails subject={subject} />
+      <CellDetails subject={subject} tail={tailOf(view.subjects.map(({ measured }) => measured))} />
       <Badges subject={subject} />
     </td>
   );
 }
 
-function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Element {
+function CellDetails({
+  subject,
+  tail,
+}: {
+  readonly subject: SubjectView;
+  readonly tail: number;
+}): JSX.Element {
   const language = useLanguage();
   const words = useWords(gridWords);
   const { load, measured } = subject;
   const kinds =
     load && measured
       ? ([
-          [words.reads, loadFor('read', measured)!.read],
-          [words.writes, loadFor('write', measured)!.write],
+          [words.reads, responseOf(measured, 'read')],
+          [words.writes, responseOf(measured, 'write')],
         ] as const)
       : [];
   const freshAfter = (after: number): number | undefined =>
@@ -190,10 +201,14 @@ function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Elemen
   const [immediate, later] = [freshAfter(0), freshAfter(10)];
   return (
     <ul class="small-figures">
-      {kinds.map(([kind, { response }]) => (
+      {kinds.map(([kind, response]) => (
         <li key={kind}>
-          {kind} <b>{milliseconds(response.meanMs, language)}</b>{' '}
-          {response.at.p99 !== null && <small>p99 {milliseconds(response.at.p99, language)}</small>}
+          {kind} <b>{milliseconds(response?.meanMs, language)}</b>{' '}
+          {msAt(response, tail) !== null && (
+            <small>
+              p{tail} {milliseconds(msAt(response, tail), language)}
+            </small>
+          )}
         </li>
       ))}
       {immediate !== undefined && (

@@ -2,10 +2,13 @@
  * Groups subjects into r × w planes if r and w were swept: one plane per model and per setting of the other swept
  * options.
  */
+import type { Mode } from '../../harness/contract/bench.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { protocolOf } from '../../harness/decision/findings.ts';
 import { visible } from '../data/text.ts';
+import { msAt, responseOf } from './tail.ts';
 import type { SubjectView } from './view.ts';
+import { answerWords } from './words/answer.ts';
 import { gridWords } from './words/grid.ts';
 
 export interface Plane {
@@ -53,6 +56,35 @@ function planeOf(name: string, subjects: readonly SubjectView[]): Plane {
     subjects,
     n: first ? replicasOf(first) : 0,
   };
+}
+
+/** The protocol or else the model, with the swept options other than sizes: `ABD`, `raft reads=lease`. */
+export function familyOf({ results: { subject } }: SubjectView): string {
+  const others = Object.entries(subject.swept).filter(
+    ([name, value]) => !['r', 'w', 'nodes'].includes(name) && !(name === 'n' && value === subject.nodes),
+  );
+  return visible(
+    [protocolOf(subject) ?? subject.model, ...others.map((pair) => pair.join('='))].join(' '),
+    80,
+  );
+}
+
+/** Whether most of a plane has latencies from this mode. Real processes may have measured only one or two of its cells. */
+export function isCovered({ subjects }: Plane, mode: Mode): boolean {
+  return (
+    2 * subjects.filter(({ results }) => msAt(responseOf(results[mode], 'all'), 50)).length > subjects.length
+  );
+}
+
+/** `ABD, 3 nodes` */
+export function titleOf({ subjects: [first] }: Plane, language: Language): string {
+  return `${familyOf(first!)}, ${answerWords[language].nodes(first!.results.subject.nodes)}`;
+}
+
+/** For each plane, how the ids and file names of its charts end: `-abd-3-nodes`. */
+export function idsOf(planes: readonly Plane[]): readonly string[] {
+  const ids = planes.map((plane) => `-${titleOf(plane, 'en')}`.toLowerCase().replace(/[^a-z\d]+/g, '-'));
+  return ids.map((id, at) => (ids.indexOf(id) === at ? id : `${id}-${at + 1}`));
 }
 
 /** `r` or `w`, if it was swept as a number. */

@@ -2,12 +2,14 @@
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Comparison, LoadResults } from '../../harness/contract/bench.ts';
-import { count, decimal, milliseconds } from '../data/format.ts';
+import { decimal, milliseconds } from '../data/format.ts';
 import { round } from '../plots/round.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { predictionColumnsIn, predictionRows } from './predictions.ts';
 import { SubjectName } from './subjectName.tsx';
+import { kinds, msAt, tailOf } from './tail.ts';
+import { throughputNotes, throughputText } from './throughput.ts';
 import { Table } from './table.tsx';
 import type { BenchView, SubjectView } from './view.ts';
 import { Panel } from '../page/panel.tsx';
@@ -20,14 +22,15 @@ export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Eleme
   if (measured.length === 0) return null;
   const runs = measured.flatMap(({ results }) => results.real?.loads ?? []).flatMap((load) => load.runs);
   const disturbed = runs.filter(({ isDisturbed }) => isDisturbed).length;
+  const tail = tailOf(measured.map(({ results }) => results.real));
   return (
     <Panel id="real" title={words.title}>
-      <Table head={['', words.readsMedian, 'p99', words.writesMedian, 'p99', words.maxRate]}>
+      <Table head={['', words.readsMedian, `p${tail}`, words.writesMedian, `p${tail}`, words.maxRate]}>
         {measured.map((subject) => (
-          <Row key={subject.name} subject={subject} />
+          <Row key={subject.name} subject={subject} tail={tail} />
         ))}
       </Table>
-      <p class="note">{words.aboutRange}</p>
+      <p class="note">{[words.aboutRange, ...throughputNotes(view)].join(' ')}</p>
       {disturbed > 0 && <p class="warning">{words.busy(disturbed, runs.length)}</p>}
       <Predictions subjects={measured} />
       {comparisons.length > 0 && <Comparisons view={view} />}
@@ -60,7 +63,7 @@ function Predictions({ subjects }: { readonly subjects: readonly SubjectView[] }
   );
 }
 
-function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
+function Row({ subject, tail }: { readonly subject: SubjectView; readonly tail: number }): JSX.Element {
   const language = useLanguage();
   const words = useWords(realWords);
   const { real } = subject.results;
@@ -70,29 +73,26 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
       <th scope="row">
         <SubjectName subject={subject} />
       </th>
-      {times(load, language)}
-      <td>
-        {real?.capacity?.isSaturated === false && '≥ '}
-        {real?.capacity ? count(real.capacity.perSecond, language) : words.missing}
-      </td>
+      {times(load, tail, language)}
+      <td>{real?.capacity ? throughputText(real.capacity, language) : words.missing}</td>
     </tr>
   );
 }
 
-function times(load: LoadResults | undefined, language: Language): JSX.Element[] {
-  return (['read', 'write'] as const).flatMap((kind) => {
-    const { p50 = null, p99 = null } = load?.[kind].response.at ?? {};
+function times(load: LoadResults | undefined, tail: number, language: Language): JSX.Element[] {
+  return kinds.flatMap((kind) => {
+    const response = load?.[kind].response;
     const ofRuns = (load?.runs ?? []).flatMap((run) => run[kind].p50 ?? []);
     return [
       <td key={`${kind} p50`}>
-        {milliseconds(p50, language)}{' '}
+        {milliseconds(msAt(response, 50), language)}{' '}
         {ofRuns.length > 1 && (
           <small>
             {milliseconds(Math.min(...ofRuns), language)} … {milliseconds(Math.max(...ofRuns), language)}
           </small>
         )}
       </td>,
-      <td key={`${kind} p99`}>{milliseconds(p99, language)}</td>,
+      <td key={`${kind} tail`}>{milliseconds(msAt(response, tail), language)}</td>,
     ];
   });
 }

@@ -3,10 +3,12 @@ import type { JSX } from 'preact';
 import type { SubjectResults } from '../../harness/contract/bench.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
-import { oneRoundOptions } from '../../harness/decision/findings.ts';
+import { oneRoundOptions, protocolOf } from '../../harness/decision/findings.ts';
 import { listed, percent } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import { answerOf, type DecisionData } from './decision/answer.ts';
+import { answerOf } from './decision/answer.ts';
+import { decisionOf } from './decision/data.ts';
+import { viewsBySize } from './sizes.ts';
 import { caveatsOf } from './decision/caveats.ts';
 import { Choice, withNonBreakingSpaces } from './decision/choice.tsx';
 import { isAbd, planesOf, replicasOf, sizeOf, formatQuorum } from './planes.ts';
@@ -24,19 +26,14 @@ export function headline(view: BenchView): string {
 
 export function Recommendations({
   view,
-  decision,
   isRunning,
 }: {
   readonly view: BenchView;
-  readonly decision: DecisionData;
   readonly isRunning: boolean;
 }): JSX.Element {
   const language = useLanguage();
   const words = useWords(pageWords);
   const { isPartial } = view.results;
-  const answer = answerOf(decision, language);
-  const chosen = view.subjects.find(({ name }) => name === answer.best?.name);
-  const remarks = [describeQuorums(chosen, language) ?? [], caveatsOf(view, answer, decision.initial)].flat();
   return (
     <header class="answers" id="answers">
       <h1>{headline(view)}</h1>
@@ -46,7 +43,22 @@ export function Recommendations({
         {view.results.network.clients && ` ${clientsSentence(view.results.network, language)}`}
       </p>
       {isPartial && <p class="warning">{isRunning ? words.running : words.interrupted}</p>}
-      <div id="choice">
+      {viewsBySize(view).map((one) => (
+        <Recommendation key={one.size?.count} view={one} />
+      ))}
+    </header>
+  );
+}
+
+function Recommendation({ view }: { readonly view: BenchView }): JSX.Element {
+  const { language } = view;
+  const decision = decisionOf(view);
+  const answer = answerOf(decision, language);
+  const chosen = view.subjects.find(({ name }) => name === answer.best?.name);
+  const remarks = [describeQuorums(chosen, language) ?? [], caveatsOf(view, answer, decision.initial)].flat();
+  return (
+    <>
+      <div class="choice">
         <Choice data={decision} requirements={decision.initial} />
       </div>
       {remarks.length > 0 && (
@@ -55,7 +67,7 @@ export function Recommendations({
           {withNonBreakingSpaces(remarks.join(' '))}
         </p>
       )}
-    </header>
+    </>
   );
 }
 
@@ -91,7 +103,11 @@ function describeComparison({ results, mode, subjects: views, language }: BenchV
   const words = pageWords[language];
   const { subjects, network } = results;
   const description = networkDescriptionsIn(language)[network.name];
-  const models = [...new Set(subjects.map(({ subject }) => visible(subject.model, 40)))];
+  const models = [...new Set(subjects.map(({ subject }) => subject.model))].map((model) => {
+    const own = subjects.filter(({ subject }) => subject.model === model);
+    const protocols = [...new Set(own.flatMap(({ subject }) => protocolOf(subject) ?? []))];
+    return visible(model, 40) + (protocols.length === 0 ? '' : ` (${listed(protocols, language)})`);
+  });
   const sizes = [...new Set(subjects.map(({ subject }) => subject.nodes))].sort((a, b) => a - b).map(String);
   // A search sets options of its own.
   const isSearched = subjects.some(({ subject }) => subject.label !== undefined);

@@ -26,6 +26,9 @@ import { planesOf } from './planes.ts';
 import { RealProcesses } from './real.tsx';
 import { Reference, referenceStyle } from './reference.tsx';
 import { Regions, regionsStyle } from './regions.tsx';
+import { QuorumLatencies } from './quorumLatency.tsx';
+import { viewsBySize } from './sizes.ts';
+import { standalone } from './standalone.ts';
 import { Scaling } from './scaling.tsx';
 import { style } from './style.ts';
 import { Tradeoff } from './tradeoff.tsx';
@@ -52,15 +55,19 @@ export function renderBench(
   const words = pageWords[language];
   const view = viewOf(results, environment, language);
   const planes = planesOf(view.subjects);
-  const groups = lineGroupsOf(view.subjects, planes, language);
-  const decision = decisionOf(view);
+  const groups = lineGroupsOf(view, planes);
+  const sizes = viewsBySize(view);
+  const decisions = sizes.map(decisionOf);
   const rendered = (part: JSX.Element): string =>
     renderToString(<PageLanguage.Provider value={language}>{part}</PageLanguage.Provider>);
   const main = rendered(
     <main>
-      <Recommendations view={view} decision={decision} isRunning={isRunning} />
+      <Recommendations view={view} isRunning={isRunning} />
       <Reference subjects={view.subjects} />
-      {decision.profiles.length > 1 && <Controls view={view} decision={decision} />}
+      {decisions.flatMap(({ profiles }) => profiles).length > 1 && (
+        <Controls view={view} decisions={decisions} />
+      )}
+      {planes && <QuorumLatencies view={view} planes={planes} />}
       <Deployments view={view} hasGrid={planes !== null} />
       {planes ? (
         <Planes view={view} planes={planes} />
@@ -70,13 +77,15 @@ export function renderBench(
         </Panel>
       )}
       {view.subjects.some(({ measured }) => measured) && (
-        <Panel id="charts" title={words.latencyAndFreshness}>
+        <Panel id="charts" title={words.latencyAndFreshness} isOpen={planes === null && !results.search}>
           <div class="columns">
             <PercentileCurves groups={groups} />
             {groups.map((group) => (
               <Freshness key={group.id} group={group} />
             ))}
-            <Tradeoff subjects={view.subjects} />
+            {sizes.map((one) => (
+              <Tradeoff key={one.size?.count} view={one} />
+            ))}
           </div>
         </Panel>
       )}
@@ -96,9 +105,15 @@ export function renderBench(
     language,
     body: rendered(<SectionLinks main={main} />) + main,
     style: style + regionsStyle + counterexampleStyle + referenceStyle,
-    packed: Buffer.from(JSON.stringify(decision)),
+    packed: Buffer.from(JSON.stringify(decisions)),
     ownScript: benchScript(),
   });
+}
+
+/** Every chart of a page from `renderBench`, as an SVG file by its name. */
+export function plotsOf(page: string): ReadonlyMap<string, string> {
+  const charts = page.matchAll(/<svg class="plot chart" id="([\w-]+)".*?<\/svg>/gs);
+  return new Map([...charts].map(([markup, id]) => [`${id}.svg`, standalone(markup)]));
 }
 
 function sectionNamesIn(language: Language): Readonly<Record<string, string>> {
@@ -107,6 +122,7 @@ function sectionNamesIn(language: Language): Readonly<Record<string, string>> {
     answers: words.recommendation,
     reference: words.referenceLink,
     controls: words.yourNeeds,
+    latency: words.latency,
     deployments: words.deployments,
     plane: words.configurations,
     figures: words.configurations,

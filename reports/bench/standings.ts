@@ -4,6 +4,7 @@ import { decisionOf } from './decision/data.ts';
 import { priced, type PricedProfile } from '../../harness/decision/ranking.ts';
 import { unmetNeeds } from '../../harness/decision/requirements.ts';
 import type { BenchView, SubjectView } from './view.ts';
+import { viewsBySize } from './sizes.ts';
 import { regionWords } from './words/region.ts';
 
 export interface Standing {
@@ -14,8 +15,9 @@ export interface Standing {
 }
 
 export function standingsOf(view: BenchView): readonly Standing[] {
-  const { profiles, initial } = decisionOf(view);
+  const decisions = viewsBySize(view).map((one) => ({ ...decisionOf(one), subjects: one.subjects }));
   const standings = view.subjects.map((subject) => {
+    const { profiles, initial } = decisions.find(({ subjects }) => subjects.includes(subject))!;
     const found = profiles.find(({ name }) => name === subject.name);
     const unmet = found ? unmetNeeds(found, initial).length : Number.MAX_SAFE_INTEGER;
     const profile = found && priced(found, initial.readPercent);

@@ -2,6 +2,7 @@
 import { style as runStyle } from '../page/style.ts';
 import { decidingMetrics, shades } from './metrics.ts';
 import { lineStyles } from './lines.tsx';
+import { dashPatterns } from './standalone.ts';
 import { tableStyle } from './table.tsx';
 
 /** A cell of the plane shows only the selected metric in large type. */
@@ -13,10 +14,10 @@ const tints = Array.from(
 
 /** Each of these colours has a text contrast of at least 4.5, in both themes. */
 const colours = ['ok', 'info', 'good', 'fail', 'ink', 'muted'];
-const dashes = ['none', '8 4', '2 3', '10 3 2 3', '4 6', '16 4'];
 const series = Array.from(
   { length: lineStyles },
-  (_, at) => `.colour-${at}{--series:var(--${colours[at]})}.dashes-${at}{stroke-dasharray:${dashes[at]}}`,
+  (_, at) =>
+    `.colour-${at}{--series:var(--${colours[at]})}.dashes-${at}{stroke-dasharray:${dashPatterns[at]}}`,
 ).join('\n');
 
 export const style = `${runStyle}
@@ -44,7 +45,7 @@ header.answers>.note{margin:.2rem 0 0;overflow-wrap:anywhere}
 .lesson h3{font-size:1.15rem;margin:.9rem 0 0}
 .control{position:relative;margin:6px 0}
 .control>span{width:13rem;font-weight:600}
-#choice{margin-bottom:.6rem}
+.choice{margin-bottom:.6rem}
 .control input[type=number]{width:5.5rem;font:inherit;color:var(--ink);background:var(--panel);border:1px solid var(--muted);border-radius:6px;padding:1px 6px}
 .answer ul{margin:.4rem 0 .6rem;padding-left:1.2rem;overflow-wrap:anywhere}
 .shown small{position:relative;margin-left:8px}
@@ -97,6 +98,13 @@ thead td{border-top:0}
 .bar-line rect{fill:var(--ok)}
 
 .chart{min-width:440px}
+.plots>:only-child{max-width:40rem}
+.paper{fill:none}
+.band{fill:var(--good);opacity:.18}
+.plot .remark{font-size:11.5px}
+.save{display:none;margin:2px 2px 4px auto;padding:0 8px;font-size:.78rem}
+@media screen{.scripted .save{display:block}}
+.bars-table caption{font-weight:400;font-size:.88rem}
 ${series}
 .line{fill:none;stroke:var(--series);stroke-width:1.7}
 .line.recommended{stroke-width:3}
@@ -113,8 +121,9 @@ ${series}
 .plot .line-name.chosen{font-weight:700;fill:var(--ink)}
 .required{stroke:var(--bad);stroke-width:1.5}
 .dot.broken{stroke:var(--bad);stroke-dasharray:2 2}
-.interval path{stroke:var(--series,var(--muted));stroke-dasharray:none;stroke-width:1.6;fill:none}
-.interval circle{fill:var(--series,var(--muted))}
+path.interval,.interval path{stroke:var(--series,var(--muted));stroke-dasharray:none;stroke-width:1.6;fill:none}
+.interval circle,.interval .marker{fill:var(--series,var(--muted))}
+.interval .hollow{fill:var(--panel)}
 .interval.fresh path,.interval.fresh circle{stroke:var(--ok);fill:var(--ok)}
 #deployments details{margin:0}
 .stopped{color:var(--bad);font-weight:700}
@@ -139,8 +148,9 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .plane .shown b{font-size:1rem}
 .chart{min-width:0;font-size:16px}
 .plot .line-name{font-size:14px}
-#availability-chart,#availability-chart .line-name{font-size:18px}
-#availability-chart :is(.leader,.line-name:not(.chosen)){display:none}
+.y-name{display:none}
+.answer-plot .chart,.answer-plot .chart .line-name{font-size:18px}
+.answer-plot .chart :is(.leader,.line-name:not(.chosen)){display:none}
 .control{margin:10px 0}
 .control>span{width:100%}
 }

@@ -8,10 +8,11 @@ import { listed, share, milliseconds } from '../data/format.ts';
 import { round } from '../plots/round.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { Chart, plotHeight, plotWidth } from './chart.tsx';
+import { describeSize } from './decision/answer.ts';
 import { markClassOf } from './lines.tsx';
 import { paretoFront, sameMean, type Position } from './pareto.ts';
 import { PointLabels } from './pointLabels.tsx';
-import type { SubjectView } from './view.ts';
+import { sourceOf, type BenchView, type SubjectView } from './view.ts';
 import { chartWords } from './words/chart.ts';
 
 /** Room for labels above the highest points. */
@@ -55,10 +56,14 @@ export function nearFront(points: readonly Point[], front: readonly Point[]): re
     .sort((a, b) => a.meanMs - b.meanMs);
 }
 
-export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element | null {
+export function Tradeoff({ view }: { readonly view: BenchView }): JSX.Element | null {
   const language = useLanguage();
   const words = useWords(chartWords);
-  const points = pointsOf(subjects);
+  const { size, subjects } = view;
+  // The recommended one is drawn last, on top.
+  const points = pointsOf(subjects).sort(
+    (a, b) => Number(a.subject.isRecommended) - Number(b.subject.isRecommended),
+  );
   if (points.length < 2) return null;
   const front = frontOf(points);
   const x = scaleLinear([0, Math.max(...points.map(({ meanMs }) => meanMs)) * 1.12], [0, plotWidth]);
@@ -74,10 +79,17 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
   return (
     <div>
       <Chart
-        id="tradeoff"
-        title={words.tradeoff}
+        id={size ? `tradeoff-${size.count}` : 'tradeoff'}
+        title={words.tradeoff + (size ? `: ${describeSize(size, language)}` : '')}
         description={words.aboutTradeoff(points.length, names)}
+        source={sourceOf(view, view.mode)}
         xName={words.meanLatency}
+        yName={words.freshReads}
+        legend={[
+          { mark: <circle class="dot recommended" r={6} />, text: words.recommended },
+          { mark: <circle class="dot" r={6} />, text: words.others },
+          { mark: <path class="front" d="M-8 0H8" />, text: words.front },
+        ]}
         xTicks={x.ticks(5).map((ms) => ({ at: x(ms), text: milliseconds(ms, language) }))}
         yTicks={y.ticks(5).map((value) => ({ at: y(value), text: share(value, language) }))}
       >

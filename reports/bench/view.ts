@@ -18,6 +18,8 @@ import {
   protocolOf,
 } from '../../harness/decision/findings.ts';
 import { percentageOf } from '../data/availability.ts';
+import { percent } from '../data/format.ts';
+import { chartWords } from './words/chart.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
 import { defaultFailureProbability, worstUnavailability } from '../../harness/decision/availability.ts';
@@ -53,6 +55,8 @@ export interface BenchView {
   readonly language: Language;
   readonly mode: 'sim' | 'real';
   readonly subjects: readonly SubjectView[];
+  /** Set if `subjects` has only those of one size. */
+  readonly size?: { readonly option: 'n' | 'nodes'; readonly count: number };
 }
 
 export function viewOf(stored: BenchResults, environment: Environment, language: Language = 'en'): BenchView {
@@ -76,7 +80,9 @@ export function viewOf(stored: BenchResults, environment: Environment, language:
       down: tolerance && worstUnavailability(tolerance, failureProbability),
       isBroken: isBroken(subject),
       failed: failedOf(subject),
-      isRecommended: results.answers[0]?.subject === name,
+      isRecommended: results.answers.some(
+        (one, at) => one.subject === name && (at === 0 || one.size !== undefined),
+      ),
     };
   });
   return { results, environment, language, mode, subjects };
@@ -95,6 +101,14 @@ function failedOf(subject: SubjectResults): SubjectView['failed'] {
   });
   const [most] = shares.sort((a, b) => b.share - a.share);
   return most && most.share >= failedShareMax ? most : null;
+}
+
+/** Where the figures of a chart come from, and under which conditions. */
+export function sourceOf({ results, subjects, language }: BenchView, mode: Mode): string {
+  const words = chartWords[language];
+  const [load] = subjects.flatMap((subject) => subject.results[mode]?.loads ?? []);
+  const reads = load && !load.isCustom ? words.withReads(percent(load.readShare, 1, language)) : '';
+  return `${words[mode]}; ${words.network(visible(results.network.name, 24))}${reads}`;
 }
 
 export const modeNames: ByLanguage<Readonly<Record<Mode, string>>> = {

@@ -57,9 +57,17 @@ describe('bench', () => {
     assert.equal(resumed.stdout, file('bench.json'));
     assert.deepEqual(schemaProblems('bench', JSON.parse(resumed.stdout)), []);
     assert.deepEqual(schemaProblems('bench', JSON.parse(partial)), []);
-    const files = ['bench.csv', 'bench.html', 'bench.json', 'environment.json', 'journal.jsonl'];
+    const files = [
+      'bench.csv',
+      'bench.html',
+      'bench.json',
+      'environment.json',
+      'journal.jsonl',
+      'plots',
+      'table.csv',
+    ];
     assert.deepEqual(readdirSync(join(out, 'latest-bench')).sort(), files);
-    assert.match(resumed.stderr, /report {2}file:/);
+    assert.match(resumed.stderr, /report {2}file:.*\ntable .*table\.csv\nplots .*\*\.svg/);
   });
 
   it('compares the results with thresholds and a baseline, without measuring again', async () => {

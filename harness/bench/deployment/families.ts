@@ -35,6 +35,7 @@ export function familiesOf(setup: BenchSetup): Families {
   const { config, targets, isPlanned } = setup;
   const grid = defaultSweeps(config);
   const isConstrained =
+    typeof config.nodes === 'string' ||
     (config.nodes ?? 0) > gridNodesMax ||
     (config.placement ?? config.leader) !== undefined ||
     ['n', ...levelOptions].some((name) => isFixed(config, name));

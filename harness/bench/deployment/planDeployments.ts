@@ -5,6 +5,7 @@
  *
  * No step uses the seed, and regions are taken in alphabetical order, so the result depends on neither.
  */
+import { sweptSize } from '../../../reports/bench/sizes.ts';
 import { copiesOf } from '../../decision/profile.ts';
 import { suitable } from '../../decision/ranking.ts';
 import { withDefaults, type Requirements } from '../../decision/requirements.ts';
@@ -47,14 +48,18 @@ function acrossRegions(setup: BenchSetup, given: Given): Deployments {
   const byFamily = requested.map((family) => search.deploymentsOf(family));
   const all = [...byFamily.flat(), ...others.flatMap((family) => search.deploymentsOf(family))];
   // Whoever needs to survive no node failure does not need to survive the loss of a region either.
-  const requirements = requirementsFor(all, setup, { lostRegions: given.failures === 0 ? 0 : 1, ...given });
+  const wanted = { lostRegions: given.failures === 0 ? 0 : 1, ...given };
+  const requirements = requirementsFor(all, setup, wanted);
+  const comparesSizes = sweptSize(requested.map(({ subject }) => subject)) !== undefined;
+  const closest = (deployments: readonly Deployment[]): Deployment | undefined =>
+    closestOf(deployments, comparesSizes ? requirementsFor(deployments, setup, wanted) : requirements);
   // For the second answer: without faults, quorums that intersect give fresh reads in one round.
   const oneRound = given.guarantee === undefined ? others.flatMap(inOneRound) : [];
   const fresh = oneRound.flatMap((family) =>
     bestOf(suitable(search.deploymentsOf(family), { ...requirements, staleness: 'any' }), requirements),
   );
   const subjects = subjectsFor(
-    byFamily.flatMap((deployments) => closestOf(deployments, requirements) ?? []),
+    byFamily.flatMap((deployments) => closest(deployments) ?? []),
     [...contendersOf(all, requirements), ...fresh],
   );
   // What a user's program survives is not known beforehand, and a default must not rule it out for that.
@@ -64,7 +69,7 @@ function acrossRegions(setup: BenchSetup, given: Given): Deployments {
   return {
     subjects,
     skipped,
-    requirements: { ...given, ...(isKnown && { failures, lostRegions }) },
+    requirements: { ...given, ...(isKnown && (comparesSizes ? { lostRegions } : { failures, lostRegions })) },
     search: { deployments: search.compared, isPruned: search.isPruned },
   };
 }

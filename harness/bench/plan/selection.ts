@@ -5,7 +5,7 @@ import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import { isCandidate, isLarge, type Merit } from './candidates.ts';
-import { isFixed, systemOf, type BenchSetup } from './setup.ts';
+import { isFixed, sizeSweeps, systemOf, type BenchSetup } from './setup.ts';
 import { subjectsOf, type SubjectSelection } from './subjects.ts';
 import { parseSweeps } from './sweep.ts';
 
@@ -30,8 +30,8 @@ export function selectSubjects(setup: BenchSetup, grid: readonly string[]): Sele
       }),
       others: config.system === undefined ? models : [],
       set,
-      sweeps: parseSweeps([...config.sweep, ...grid]),
-      nodes: config.nodes ?? null,
+      sweeps: parseSweeps([...sizeSweeps(config), ...config.sweep, ...grid]),
+      nodes: typeof config.nodes === 'number' ? config.nodes : null,
       isWanted: (values) => isWanted(values, merit),
       whyNot: (subject) => whyNot(setup, subject),
     });

@@ -154,6 +154,11 @@ export function defaultSweeps(config: BenchConfig): readonly string[] {
   return ['r', 'w'].filter((name) => !isFixed(config, name)).map((name) => `${name}=1..n`);
 }
 
+/** `--nodes 3,5` is a sweep too, but one that leaves the default grids in place. */
+export function sizeSweeps({ nodes }: BenchConfig): readonly string[] {
+  return typeof nodes === 'string' ? [`nodes=${nodes}`] : [];
+}
+
 /** The sweeps that the user did not give. A simulated program gets the quorum model's, if it takes both sizes and neither is fixed. */
 export function gridOf({ config, program }: BenchSetup): readonly string[] {
   if (program === undefined || !takesQuorumSizes(program)) return defaultSweeps(config);

@@ -1,4 +1,5 @@
 /** The `bench` command: its flags, and the printing of progress and results. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Command, Option } from 'commander';
@@ -39,8 +40,8 @@ import { benchWords } from './words.ts';
 const epilogue = `
 Examples:
   npm run bench                  all quorum sizes, one-round and ABD
+  npm run bench -- --sim --nodes 3,5
   npm run bench -- --sim --latency wan --availability 99.99% --mix 80%
-  npm run bench -- --sim --sweep n=3,5 --sweep r=1..n --sweep w=1..n
   npm run bench -- --model raft --sweep reads=read-index,lease --latency wan
   npm run bench -- --compare raft,leader-follower,quorum,eventual
   npm run bench -- my-program --sim
@@ -54,7 +55,7 @@ Exit codes:
   2  no data for a threshold             254  usage error
   3  the program cannot be measured      255  Ordeal failed
 
-Results: runs/latest-bench/bench.html
+Results: bench.html, table.csv and plots/ in runs/latest-bench
 Manual: harness/docs/benchmarks.md`;
 
 export function benchCommand(): Command {
@@ -76,7 +77,13 @@ export function benchCommand(): Command {
       new Option('--sim', 'only in virtual time: fast and deterministic'),
       new Option('--real', 'only on real processes'),
     ],
-    'System under test:': [flag('submission'), flag('system'), flag('nodes', { byDefault: "the model's" })],
+    'System under test:': [
+      flag('submission'),
+      flag('system'),
+      new Option('--nodes <n>', "cluster size, or several such as 3,5 (default: the model's)").argParser(
+        sizesIn,
+      ),
+    ],
     'Across regions:': regionFlags(),
     'What the recommendation has to meet:': requirementFlags(),
     'How to measure:': [
@@ -104,6 +111,11 @@ export function benchCommand(): Command {
   })
     .addHelpText('after', epilogue)
     .action(bench);
+}
+
+function sizesIn(text: string): number | string {
+  const sizes = new Set(text.split(',').map((size) => wholeNumber(...benchLimits.nodes)(size.trim())));
+  return sizes.size === 1 ? [...sizes][0]! : [...sizes].join();
 }
 
 function regionFlags(): readonly Option[] {
@@ -203,6 +215,8 @@ function printOutcome(
     ...(results.isPartial ? [words.resume(commandIn(spelled(resumeCommand(folder)), language))] : []),
     words.repeat(commandIn(results.repro, language)),
     words.report(reportUrl(folder)),
+    words.table(join(folder, 'table.csv')),
+    ...(existsSync(join(folder, 'plots')) ? [words.plots(join(folder, 'plots', '*.svg'))] : []),
   ];
   if (json) printNote(lines.join('\n'));
   else print(outcomeText(results, lines, verbose, language));

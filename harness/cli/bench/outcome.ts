@@ -12,13 +12,12 @@ import type { BenchResults } from '../../contract/bench.ts';
 import { regionsOf } from '../../latency/networks.ts';
 import { wrapped } from '../wrap.ts';
 import type { Language } from '../../contract/language.ts';
-import { columnsMax, overviewLines } from './overview.ts';
+import { viewsBySize } from '../../../reports/bench/sizes.ts';
+import { columnsMax } from './grids.ts';
+import { overviewLines, throughputLines } from './overview.ts';
 import { benchSummary, problemLines } from './summary.ts';
 import { benchWords } from './words.ts';
 import { resendMinMs } from '../../latency/timeouts.ts';
-
-/** With the notes on progress before it, the output has at most 40 lines. */
-const linesMax = 32;
 
 /** `footer` has the lines that follow the tables, such as the path of the report. */
 export function outcomeText(
@@ -36,14 +35,11 @@ export function outcomeText(
     ...describeSearch(results, language),
     ...(hasRegions ? [clientsSentence(results.network, language)] : []),
   ]);
-  const ending = [...notes, ...footer, '', ...fitted(answerLines(view))];
-  if (isVerbose) return [benchSummary(results, language), '', ...ending].join('\n');
-  const room = linesMax - fitted([...problems, ...ending]).length;
-  const whole = overviewLines(view, Infinity);
-  // A whole table is worth more than the blank line before the answer.
-  if (whole.length === room + 1)
-    return [...problems, ...whole, ...ending.filter((line) => line !== '')].join('\n');
-  return [...problems, ...overviewLines(view, room), ...ending].join('\n');
+  const answers = viewsBySize(view).flatMap((one) => ['', ...fitted(answerLines(one))]);
+  const tables = isVerbose
+    ? [benchSummary(results, language), '', ...throughputLines(view)]
+    : [...problems, ...overviewLines(view)];
+  return [...tables, ...notes, ...footer, ...answers].join('\n');
 }
 
 /** Only if the network lengthened a timeout. Each placement has its own, for which only the report has room. */

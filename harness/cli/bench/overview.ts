@@ -1,19 +1,21 @@
-/** The table that a benchmark prints by default: as many rows and columns as fit a small terminal. */
+/** What a benchmark prints by default: grids of quorum sizes, and a table of the configurations that are in none. */
 import { survivalOf, type Survival } from '../../decision/profile.ts';
 import { describePlacement } from '../../../reports/bench/deploymentText.ts';
-import { failedShare, measuredMeanMs, wasLinearizable } from '../../decision/findings.ts';
+import { failedShare, measuredMeanMs, protocolOf, wasLinearizable } from '../../decision/findings.ts';
 import { roundedMs } from '../../../reports/bench/regionView.ts';
 import { describeRegionLoss, standingsOf, type Standing } from '../../../reports/bench/standings.ts';
-import { modeNames, type BenchView, type SubjectView } from '../../../reports/bench/view.ts';
+import { type BenchView, type SubjectView } from '../../../reports/bench/view.ts';
 import { availabilityText } from '../../../reports/data/availability.ts';
 import { aligned, share } from '../../../reports/data/format.ts';
 import { wrapped } from '../wrap.ts';
 import type { ReferenceFigures } from '../../contract/bench.ts';
 import type { Language } from '../../contract/language.ts';
+import { chartWords } from '../../../reports/bench/words/chart.ts';
+import { throughputNotes, throughputText } from '../../../reports/bench/throughput.ts';
+import { realWords } from '../../../reports/bench/words/real.ts';
+import { isCovered, planesOf } from '../../../reports/bench/planes.ts';
+import { columnsMax, gridLines, percentileFigures, withReference } from './grids.ts';
 import { benchWords } from './words.ts';
-
-export const columnsMax = 80;
-const rowsMin = 3;
 
 type Column = readonly [heading: string, cell: (standing: Standing) => string];
 
@@ -68,10 +70,6 @@ function comparedColumnsIn(language: Language): readonly Column[] {
   ];
 }
 
-function withReference(own: string, theirs: string | undefined): string {
-  return theirs === undefined ? own : `${own} (${theirs})`;
-}
-
 function referenceIn({ subjects }: Pick<BenchView, 'subjects'>): ReferenceFigures | undefined {
   return subjects.find(({ measured }) => measured?.reference)?.measured?.reference;
 }
@@ -97,24 +95,61 @@ function withFailed(
   ]);
 }
 
-/** Leaves out the least suitable subjects if there would be more than `linesMax` lines. */
-export function overviewLines(view: BenchView, linesMax: number): readonly string[] {
-  const { language } = view;
+export function overviewLines(view: BenchView): readonly string[] {
+  const { language, results } = view;
   const words = benchWords[language];
   const all = standingsOf(view).filter(({ subject }) => subject.measured);
-  if (all.length === 0) return [];
+  const planes = planesOf(view.subjects) ?? [];
+  const inGrids = new Set(planes.flatMap(({ subjects }) => subjects));
+  const inRealGrids = new Set(planes.flatMap((plane) => (isCovered(plane, 'real') ? plane.subjects : [])));
+  // A grid has no room for a placement.
+  const rows = all.filter(
+    ({ subject }) => !inGrids.has(subject) || (results.search && subject.isRecommended),
+  );
   const reference = referenceIn(view);
-  const namesAbd = reference?.protocol === 'ABD' || all.some(({ subject }) => subject.name.includes('ABD '));
-  const footnote = [
-    ...(all.some(({ subject }) => isMeasured(survivalIn(subject))) ? [words.asMeasured] : []),
-    ...(reference && view.results.search === undefined ? [words.reference(reference.protocol)] : []),
-    ...(namesAbd ? [words.aboutAbd] : []),
+  const protocols = new Set([
+    ...results.subjects.map(({ subject }) => protocolOf(subject)),
+    reference?.protocol,
+  ]);
+  const footnotes = [
+    ...(rows.some(({ subject }) => isMeasured(survivalIn(subject)))
+      ? [words.notComputed(words.sources[view.mode])]
+      : []),
+    ...(planes.length > 0 ? [words.aboutGrids] : []),
+    ...(reference && results.search === undefined ? [words.reference(reference.protocol)] : []),
+    ...(protocols.has('one-round') ? [words.aboutOneRound] : []),
+    ...(protocols.has('ABD') ? [words.aboutAbd] : []),
   ];
-  for (let rows = Math.min(all.length, Math.max(rowsMin, linesMax)); ; rows--) {
-    const omitted = rows < all.length ? [words.moreRows(all.length - rows)] : [];
-    const lines = [...tableOf(view, all.slice(0, rows)), ...footnote, ...omitted];
-    if (lines.length <= linesMax || rows <= rowsMin) return lines;
-  }
+  return [
+    ...planes.flatMap((plane) => gridLines(plane, view)),
+    ...(rows.length > 0 ? tableOf(view, rows) : []),
+    ...realLines(
+      view,
+      all.filter(({ subject }) => !inRealGrids.has(subject)),
+    ),
+    ...throughputLines(view),
+    ...footnotes.flatMap((note) => wrapped(note, columnsMax).split('\n')),
+  ];
+}
+
+function realLines(view: BenchView, rows: readonly Standing[]): readonly string[] {
+  const shown = rows.filter(({ subject }) => subject.results.real?.loads.length);
+  if (shown.length === 0) return [];
+  const columns = percentileFigures(view).map(([heading, cell]): Column => [
+    heading,
+    ({ subject }) => cell(subject) ?? '–',
+  ]);
+  return [`${chartWords[view.language].real}:`, ...rowsOf(shown, columns).flat()];
+}
+
+export function throughputLines(view: BenchView): readonly string[] {
+  const { language } = view;
+  const rows = view.subjects.flatMap(({ name, results: { real } }) =>
+    real?.capacity ? [[name, throughputText(real.capacity, language)]] : [],
+  );
+  if (rows.length === 0) return [];
+  const notes = throughputNotes(view).flatMap((note) => wrapped(note, columnsMax).split('\n'));
+  return [`${chartWords[language].real}, ${realWords[language].maxRate}:`, ...aligned(rows), ...notes, ''];
 }
 
 function tableOf(
@@ -125,7 +160,7 @@ function tableOf(
   if (results.search === undefined) {
     const inOrder = [...shown].sort((a, b) => subjects.indexOf(a.subject) - subjects.indexOf(b.subject));
     const isCompared = referenceIn({ subjects }) !== undefined;
-    const title = (isCompared ? words.comparedOverview : words.overview)(modeNames[language][mode]);
+    const title = (isCompared ? words.comparedOverview : words.overview)(words.sources[mode]);
     const columns = isCompared ? comparedColumnsIn(language) : localColumnsIn(language);
     return [
       ...wrapped(title, columnsMax).split('\n'),
@@ -144,10 +179,11 @@ function tableOf(
   });
   const methods = shown.flatMap(({ profile }) => {
     if (profile === undefined) return [];
-    return profile.isComputed ? words.byFormula : modeNames[language][mode];
+    return words.sources[profile.isComputed ? 'computed' : mode];
   });
-  const method = [...new Set(methods)].join(words.or) || modeNames[language][mode];
-  return [...wrapped(words.overview(method), columnsMax).split('\n'), head!, ...placed];
+  const method = [...new Set(methods)].join(words.or) || words.sources[mode];
+  const title = words.overview(words.sources[mode], method);
+  return [...wrapped(title, columnsMax).split('\n'), head!, ...placed];
 }
 
 /** The lines of the heading and of each row. A name that leaves no room for the figures gets its own line. */

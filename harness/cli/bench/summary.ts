@@ -9,8 +9,9 @@ import { listed, share, aligned } from '../../../reports/data/format.ts';
 import type { Assessment, Uncompared } from '../../bench/index.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
 import { defaultFailureProbability } from '../../decision/availability.ts';
-import { failedShare, loadFor, worstNodeDown } from '../../decision/findings.ts';
+import { failedShare, worstNodeDown } from '../../decision/findings.ts';
 import type { Language } from '../../contract/language.ts';
+import { kinds, msAt, responseOf, tailOf } from '../../../reports/bench/tail.ts';
 import { regionLines } from './regions.ts';
 import { roundedMs } from '../../../reports/bench/regionView.ts';
 import { benchWords } from './words.ts';
@@ -130,10 +131,8 @@ function tableLines(
 ): readonly string[] {
   const words = benchWords[language];
   const loads = subjects.flatMap(({ results }) => results[mode]?.loads[0] ?? []);
-  // Short runs have too few samples for a p99.
-  const hasP99 = loads.some(({ read, write }) => (read.response.at.p99 ?? write.response.at.p99) !== null);
   const hasFailed = loads.some(({ all }) => all.errors + all.dropped > 0);
-  const tail = hasP99 ? 'p99' : 'p90';
+  const tail = tailOf(subjects.map(({ results }) => results[mode]));
   const rows = subjects.flatMap(({ name, results }) => {
     const measured = results[mode];
     const [load] = measured?.loads ?? [];
@@ -150,7 +149,7 @@ function tableLines(
     words.linearizable,
     ...(hasFailed ? [words.failed] : []),
   ];
-  return table(words.percentiles(modeNames[language][mode], tail), head, rows);
+  return table(words.percentiles(modeNames[language][mode], `p${tail}`), head, rows);
 }
 
 function predictionLines(subjects: readonly SubjectView[], language: Language): readonly string[] {
@@ -171,7 +170,7 @@ function table(
 function cellsOf(
   results: SubjectResults,
   measured: Measured,
-  tail: 'p90' | 'p99',
+  tail: number,
   language: Language,
 ): readonly string[] {
   const {
@@ -182,8 +181,10 @@ function cellsOf(
   if (load === undefined) return [benchWords[language].noResponse];
   const down = worstNodeDown(measured);
   return [
-    ...[loadFor('read', measured)!.read, loadFor('write', measured)!.write].map(
-      ({ response: { at } }) => `${roundedMs(at.p50, language)}/${roundedMs(at[tail], language)}`,
+    ...kinds.map((kind) =>
+      [50, tail]
+        .map((percentile) => roundedMs(msAt(responseOf(measured, kind), percentile), language))
+        .join('/'),
     ),
     ...[0, 10].map((ms) => share(staleness?.fresh.find(({ afterMs }) => afterMs === ms)?.fresh, language)),
     down ? describeOutcome(down, language, stoppedByOneNode(results, measured)) : '–',

@@ -1,5 +1,6 @@
 /** The decision, in words. The terminal, the page with its controls, and bench.json all show what `answerOf` returns. */
-import type { SmallestCluster } from '../../../harness/contract/bench.ts';
+import type { BenchView } from '../view.ts';
+import type { Mode, SmallestCluster } from '../../../harness/contract/bench.ts';
 import { availabilityText } from '../../data/availability.ts';
 import { listed, milliseconds } from '../../data/format.ts';
 import type { Language } from '../../../harness/contract/language.ts';
@@ -20,6 +21,9 @@ import { describeNextFaster, describeRisks, describeStaleness } from './tradeOff
 export interface DecisionData {
   /** Subjects with a violation or with errors have none. */
   readonly profiles: readonly Profile[];
+  /** Where the latencies come from, unless they are computed. */
+  readonly mode: Mode;
+  readonly size?: BenchView['size'];
   /** From the flags and the defaults. */
   readonly initial: Requirements;
   /** Some subjects have not been measured yet. */
@@ -30,6 +34,9 @@ export interface DecisionData {
   readonly smallestCluster?: SmallestCluster | undefined;
 }
 
+/** The value of a control that leaves each size its own initial requirement. */
+export const bySize = -1;
+
 export interface Answer {
   readonly best: PricedProfile | undefined;
   readonly runnerUp: PricedProfile | undefined;
@@ -37,7 +44,7 @@ export interface Answer {
   readonly ties: readonly PricedProfile[];
   /** Starts with the name of the best, if there is one. */
   readonly sentence: string;
-  /** Which figures of the best were measured, and which computed. */
+  /** Which figures of the best were simulated, measured or computed. */
   readonly basis?: string;
   /** The requirements, the risks and the next faster choice; or else what would help. */
   readonly notes: readonly string[];
@@ -57,8 +64,13 @@ export function answerOf(data: DecisionData, language: Language, requirements = 
     best,
     runnerUp,
     ties: others.filter((other) => isAboutAsFast(other, best)),
-    sentence: words.best(best.name, kind, soFar, describeLatency(best, requirements, language)),
-    basis: describeBasis(best, language),
+    sentence: words.best(
+      best.name,
+      kind + withSize(data, language),
+      soFar,
+      describeLatency(best, requirements, language),
+    ),
+    basis: describeBasis(best, data.mode, language),
     notes: [
       words.required(describeRequirements(requirements, profiles, language)),
       ...describeRisks(best, requirements, language),
@@ -67,10 +79,26 @@ export function answerOf(data: DecisionData, language: Language, requirements = 
   };
 }
 
-function describeBasis({ isComputed, tolerance, isUntested }: Profile, language: Language): string {
+/** `3 nodes` or `n=3`. */
+export function describeSize(
+  { option, count }: NonNullable<DecisionData['size']>,
+  language: Language,
+): string {
+  return option === 'n' ? `n=${count}` : answerWords[language].nodes(count);
+}
+
+function withSize({ size }: DecisionData, language: Language): string {
+  return size ? answerWords[language].withSize(describeSize(size, language)) : '';
+}
+
+function describeBasis(
+  { isComputed, tolerance, isUntested }: Profile,
+  mode: Mode,
+  language: Language,
+): string {
   const words = answerWords[language];
-  const observed = isUntested ? words.unknown : words.measured;
-  return words.basis(isComputed ? words.computed : words.measured, tolerance ? words.computed : observed);
+  const observed = isUntested ? words.unknown : words[mode];
+  return words.basis(isComputed ? words.computed : words[mode], tolerance ? words.computed : observed);
 }
 
 export function describeLatency(
@@ -92,7 +120,7 @@ function withoutChoice(
   const words = answerWords[language];
   const { profiles, initial, smallestCluster } = data;
   const measured = data.isUnfinished ? words.measuredSoFar : words.configuration;
-  const all = data.hasFailing ? words.withoutErrors(measured) : measured;
+  const all = (data.hasFailing ? words.withoutErrors(measured) : measured) + withSize(data, language);
   const names = Object.keys(initial) as (keyof Requirements)[];
   const isInitial = names.every((name) => requirements[name] === initial[name]);
   const isTooStrict = profiles.length > 0 && !profiles.some((one) => isConsistentEnough(one, requirements));

@@ -1,13 +1,15 @@
 /** Plots latency against downtime, and marks the configurations that no other beats on both. */
 import type { JSX } from 'preact';
-import { downtimeText, downtimeTicks } from '../../data/availability.ts';
-import { listed, milliseconds } from '../../data/format.ts';
+import { downtimeText, downtimeTicks, percentageOf } from '../../data/availability.ts';
+import { decimal, listed, milliseconds } from '../../data/format.ts';
 import { round } from '../../plots/round.ts';
-import { Chart, latencyTicks, plotHeight, plotWidth } from '../chart.tsx';
+import { Chart, latencyTicks, plotHeight, plotWidth, type LegendEntry } from '../chart.tsx';
 import { PointLabels } from '../pointLabels.tsx';
 import { paretoFront, sameMean, type Position } from '../pareto.ts';
 import type { Language } from '../../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../../page/language.ts';
+import { answerWords } from '../words/answer.ts';
+import { describeSize, type DecisionData } from './answer.ts';
 import { controlWords } from '../words/control.ts';
 import type { Profile } from '../../../harness/decision/profile.ts';
 import { priced, worthChoosing } from '../../../harness/decision/ranking.ts';
@@ -54,22 +56,22 @@ function ninesOf({ down }: Dot): number {
 }
 
 interface ChartProps {
-  readonly profiles: readonly Profile[];
   readonly requirements: Requirements;
   readonly best: string | undefined;
+  readonly data: DecisionData;
 }
 
 /** The slowest first: a label that finds no room beside its dot mostly moves to the left. */
-function worthNaming(dots: readonly Dot[], { profiles, requirements }: ChartProps): Dot[] {
-  const names = new Set(worthChoosing(profiles, requirements).map(({ name }) => name));
+function worthNaming(dots: readonly Dot[], { data, requirements }: ChartProps): Dot[] {
+  const names = new Set(worthChoosing(data.profiles, requirements).map(({ name }) => name));
   return dots.filter(({ name }) => names.has(name)).sort((a, b) => b.meanMs - a.meanMs);
 }
 
 export function AvailabilityChart(props: ChartProps): JSX.Element | null {
   const language = useLanguage();
   const words = useWords(controlWords);
-  const { profiles, requirements, best } = props;
-  const dots = dotsOf(profiles, requirements);
+  const { requirements, best, data } = props;
+  const dots = dotsOf(data.profiles, requirements);
   if (dots.length < 2) return null;
   const front = unbeaten(dots);
   const competing = dots.filter(({ competes }) => competes);
@@ -98,8 +100,9 @@ export function AvailabilityChart(props: ChartProps): JSX.Element | null {
   return (
     <div class="answer-plot">
       <Chart
-        id="availability-chart"
-        title={words.plotTitle}
+        {...headingOf(props, language)}
+        yName={words.downAYear}
+        legend={legendOf([...marked, ...unmarked].map(classOf), requirements, language)}
         description={words.aboutPlot(dots.length, summary)}
         xName={words.meanLatency}
         {...{ xTicks, yTicks }}
@@ -124,16 +127,40 @@ export function AvailabilityChart(props: ChartProps): JSX.Element | null {
       <p class="note">
         {words.howToRead}
         {front.length === 0 && ` ${words.noneCompetes}`}
-        {dots.some(({ name }) => name === best) && words.greenDot}
-        {front.some(({ name }) => name !== best) && words.blueDots}
-        {unmarked.some(({ competes }) => competes) && words.hollowDots}
-        {unmarked.some(({ competes }) => !competes) && words.smallDots}
         {/* A phone has room for only the best one's name. */}
         {alternatives.length > 0 && <span class="wide">{words.namedDots}</span>}
-        {requirements.nines > 0 && words.redLine}
       </p>
     </div>
   );
+}
+
+function headingOf(
+  { data: { size, profiles, mode }, requirements }: ChartProps,
+  language: Language,
+): Record<'id' | 'title' | 'source', string> {
+  const words = controlWords[language];
+  const isComputed = profiles.some((profile) => profile.isComputed);
+  return {
+    id: size ? `availability-${size.count}` : 'availability',
+    title: words.plotTitle + (size ? `: ${describeSize(size, language)}` : ''),
+    source: words.plotSource(
+      answerWords[language][isComputed ? 'computed' : mode],
+      decimal(String(percentageOf(requirements.failureProbability)), language),
+    ),
+  };
+}
+
+/** Explains only what the chart has. `shown` has the class of each dot. */
+function legendOf(shown: readonly string[], { nines }: Requirements, language: Language): LegendEntry[] {
+  const words = controlWords[language];
+  const legend = (['chosen', 'unbeaten', 'beaten', 'excluded'] as const)
+    .filter((look) => shown.includes(look))
+    .map((look) => ({
+      mark: <circle class={`dot ${look}`} r={look === 'excluded' ? 3 : 6} />,
+      text: words.dots[look],
+    }));
+  if (nines > 0) legend.push({ mark: <path class="required" d="M-8 0H8" />, text: words.acceptedDowntime });
+  return legend;
 }
 
 function isInPlot({ x, y }: Position): boolean {

@@ -31,7 +31,7 @@ export function Choice(props: {
         </ul>
         {basis && <p class="note">{basis}</p>}
       </article>
-      <AvailabilityChart profiles={data.profiles} requirements={requirements} best={best?.name} />
+      <AvailabilityChart data={data} requirements={requirements} best={best?.name} />
     </div>
   );
 }

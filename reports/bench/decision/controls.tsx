@@ -8,7 +8,7 @@ import { availabilityText, percentageOf } from '../../data/availability.ts';
 import type { BenchView } from '../view.ts';
 import { useLanguage, useWords } from '../../page/language.ts';
 import { controlWords } from '../words/control.ts';
-import type { DecisionData } from './answer.ts';
+import { bySize, type DecisionData } from './answer.ts';
 import type { Requirements } from '../../../harness/decision/requirements.ts';
 import { stalenesses } from '../../../harness/decision/staleness.ts';
 import { Panel } from '../../page/panel.tsx';
@@ -16,9 +16,14 @@ import { Panel } from '../../page/panel.tsx';
 const readPercents = [5, 25, 50, 75, 95, 99];
 const nines = [0, 2, 3, 4, 5, 6];
 
-export function Controls(props: { readonly view: BenchView; readonly decision: DecisionData }): JSX.Element {
+export function Controls(props: {
+  readonly view: BenchView;
+  readonly decisions: readonly DecisionData[];
+}): JSX.Element {
   const words = useWords(controlWords);
-  const { profiles, initial } = props.decision;
+  const { initial } = props.decisions[0]!;
+  const profiles = props.decisions.flatMap((decision) => decision.profiles);
+  const differsBySize = props.decisions.some((decision) => decision.initial.failures !== initial.failures);
   const hasProbes = props.view.subjects.some(({ measured }) => measured?.staleness);
   const hasBothKinds = initial.readPercent % 100 !== 0;
   const tolerances = profiles.flatMap(({ tolerance }) => tolerance ?? []);
@@ -44,8 +49,12 @@ export function Controls(props: { readonly view: BenchView; readonly decision: D
         <Control
           name="failures"
           legend={words.failures}
-          values={ascending([0, 1, initial.failures, ...profiles.map(({ failures }) => failures)])}
-          initial={initial}
+          values={[
+            ...(differsBySize ? [bySize] : []),
+            ...ascending([0, 1, initial.failures, ...profiles.map(({ failures }) => failures)]),
+          ]}
+          initial={differsBySize ? { ...initial, failures: bySize } : initial}
+          label={(value) => (value === bySize ? words.asMajority : String(value))}
         />
         {tolerances.length > 0 && <ToleranceControls tolerances={tolerances} initial={initial} />}
         <FlagControls initial={initial} />

@@ -8,7 +8,7 @@ import type { DecisionData } from './answer.ts';
 import { copiesOf, profileOf, type Profile } from '../../../harness/decision/profile.ts';
 import { withDefaults } from '../../../harness/decision/requirements.ts';
 
-export function decisionOf({ results, subjects, language }: BenchView): DecisionData {
+export function decisionOf({ results, subjects, language, mode, size }: BenchView): DecisionData {
   const [load] = subjects.flatMap((subject) => subject.load ?? []);
   const profiles = subjects
     .filter((subject) => !subject.isBroken && !hasErrors(subject))
@@ -22,9 +22,13 @@ export function decisionOf({ results, subjects, language }: BenchView): Decision
     readPercent: load ? readPercentOf(load) : 50,
     failureProbability: results.failureProbability ?? defaultFailureProbability,
   };
-  const copies = results.subjects.map(({ subject, tolerance }) => (tolerance ? copiesOf(subject) : null));
+  const copies = subjects.map(({ results: { subject, tolerance } }) =>
+    tolerance ? copiesOf(subject) : null,
+  );
   return {
     profiles,
+    mode,
+    size,
     initial: withDefaults(given, copies),
     isUnfinished: subjects.some(({ measured }) => !measured),
     hasFailing: subjects.some(hasErrors),

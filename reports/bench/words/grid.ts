@@ -32,6 +32,7 @@ const english = {
   aboutLevel: ' With level=ONE or level=ALL, r and w are ignored.',
   allConfigurations: 'All configurations',
   aboutColours: 'Stronger colours are better.',
+  sources: (mode: string) => `${mode}, but availability and lost disks are computed.`,
   aboutAbd:
     'A write first queries r replicas for the latest version, and a read returns only when w replicas have stored its value. Both therefore need max(r, w) replicas to be up.',
   allMetrics: 'All metrics as a table',
@@ -82,6 +83,7 @@ export const gridWords: ByLanguage<typeof english> = {
     aboutLevel: ' Con level=ONE o level=ALL, se ignoran r y w.',
     allConfigurations: 'Todas las configuraciones',
     aboutColours: 'Cuanto más intenso el color, mejor.',
+    sources: (mode) => `${mode}, salvo la disponibilidad y los discos perdidos, que se calculan.`,
     aboutAbd:
       'Una escritura consulta primero la última versión a r réplicas, y una lectura solo responde cuando w réplicas han guardado su valor. Por eso ambas necesitan max(r, w) réplicas activas.',
     allMetrics: 'Todas las métricas en una tabla',

@@ -21,7 +21,7 @@ const english = {
   aboutNodeDown:
     'A configuration serves if its reads and writes succeed again while the node stays down. As a percentage, it is the share of operations that succeeded during the whole outage, including any failover. For systems with a leader, the worse of two results is shown: with the leader down, and with a follower down.',
   aboutP99:
-    '99 % of operations are at least this fast. A percentile is shown only if at least 20 samples lie above it.',
+    '99 % of operations are at least this fast. A percentile is shown only if at least 20 samples lie above it; with fewer, a lower one takes its place.',
   aboutDash: 'Not measured, or too few samples.',
   prediction: 'Predicted',
   aboutPrediction:
@@ -82,7 +82,7 @@ export const methodWords: ByLanguage<typeof english> = {
     aboutNodeDown:
       'Una configuración atiende si sus lecturas y escrituras vuelven a tener éxito mientras el nodo sigue caído. Como porcentaje, es la proporción de operaciones con éxito durante toda la caída, incluido el cambio de líder. En sistemas con líder se muestra el peor de dos resultados: con el líder caído y con un seguidor caído.',
     aboutP99:
-      'El 99 % de las operaciones es al menos así de rápido. Un percentil solo se muestra si hay 20 muestras o más por encima.',
+      'El 99 % de las operaciones es al menos así de rápido. Un percentil solo se muestra si hay 20 muestras o más por encima; con menos, se muestra otro más bajo.',
     aboutDash: 'Sin medir, o con muy pocas muestras.',
     prediction: 'Previsto',
     aboutPrediction:

@@ -13,10 +13,16 @@ const english = {
   writeMedian: 'write median',
   points: (difference: string) => `${difference} points`,
   freshAfter: (afterMs: number) => `fresh after ${afterMs} ms`,
-  title: 'On real processes',
+  title: 'Measured on real processes',
   readsMedian: 'reads: median',
   writesMedian: 'writes: median',
-  maxRate: 'max ops/s',
+  maxRate: 'max ops/s (range)',
+  servesMore: (name: string, others: string) => `${name} serves more operations a second than ${others}.`,
+  unranked: 'These throughputs do not show which configuration serves more.',
+  othersUnranked: 'The other throughputs cannot be ranked.',
+  limitedByCores: (names: string) =>
+    `This machine’s cores, and not the protocol’s waiting, limited the throughput of ${names}.`,
+  failedSteps: (steps: number) => `Steps that served nothing, and were left out of the throughput: ${steps}.`,
   aboutRange:
     'The small numbers are the medians of the fastest and the slowest run. With six or more runs, that range is a confidence interval of more than 95 %.',
   busy: (disturbed: number, runs: number) =>
@@ -50,10 +56,16 @@ export const realWords: ByLanguage<typeof english> = {
     writeMedian: 'mediana de escritura',
     points: (difference) => `${difference} puntos`,
     freshAfter: (afterMs) => `al día tras ${afterMs} ms`,
-    title: 'En procesos reales',
+    title: 'Medido en procesos reales',
     readsMedian: 'lecturas: mediana',
     writesMedian: 'escrituras: mediana',
-    maxRate: 'máx. ops/s',
+    maxRate: 'máx. ops/s (rango)',
+    servesMore: (name, others) => `${name} atiende más operaciones por segundo que ${others}.`,
+    unranked: 'Estos rendimientos no muestran qué configuración atiende más.',
+    othersUnranked: 'Los demás rendimientos no se pueden ordenar.',
+    limitedByCores: (names) =>
+      `Los núcleos de esta máquina, y no las esperas del protocolo, limitaron el rendimiento de ${names}.`,
+    failedSteps: (steps) => `Pasos que no atendieron nada, y no cuentan para el rendimiento: ${steps}.`,
     aboutRange:
       'Los números pequeños son las medianas de la ejecución más rápida y de la más lenta. Con seis ejecuciones o más, ese rango es un intervalo de confianza de más del 95 %.',
     busy: (disturbed, runs) =>

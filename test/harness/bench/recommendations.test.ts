@@ -98,7 +98,7 @@ describe('benchmark recommendations', () => {
   it('choose the lowest mean latency, and compare it with the next faster', () =>
     assert.deepEqual(linearizable(costly, fast, cheap), {
       question: 'linearizable',
-      basis: 'Latency: measured. Fault tolerance: measured.',
+      basis: 'Latency: simulated. Fault tolerance: simulated.',
       subject: 'cheap',
       sentence: 'cheap is the best linearizable configuration: reads take 2 ms and writes 4 ms on average.',
       details: [],

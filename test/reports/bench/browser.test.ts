@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { renderBench } from '../../../reports/bench/report.tsx';
 import { pageOpener } from '../chromium.ts';
 import { bothGrids } from './bothGrids.ts';
+import { withTolerances } from './profiles.ts';
 import { quorumBench } from './syntheticBench.ts';
 
 /** Selects each metric in turn, and collects the value that the first cell shows in large type. */
@@ -48,6 +50,29 @@ describe('the benchmark page in a browser', () => {
     ]);
     await page.getByRole('link', { name: 'Your needs' }).click();
     await page.locator('#requirements').waitFor();
+  });
+
+  it('saves a plot as a PNG, also one that a control has drawn again', async () => {
+    const { page, consoleMessages } = await open(renderBench(bothGrids(), {}));
+    await page.locator('label[for=staleness-0]').click();
+    const started = page.waitForEvent('download');
+    await page.locator('.answer-plot').getByRole('button').click();
+    const download = await started;
+    const png = readFileSync(await download.path());
+    assert.deepEqual(
+      [download.suggestedFilename(), png.toString('latin1', 1, 4), png.readUInt32BE(16), consoleMessages],
+      ['availability.png', 'PNG', 1680, []],
+    );
+  });
+
+  it('leaves each size its own number of failures, until one is chosen', async () => {
+    const { page } = await open(renderBench(withTolerances(quorumBench(1, [3, 5])), {}));
+    const required = async (): Promise<unknown> =>
+      (await page.locator('#answers').innerText()).match(/(?<=and survive )\d/g);
+    await page.locator('label[for=readPercent-95]').click();
+    assert.deepEqual(await required(), ['1', '2']);
+    await page.locator('label[for=failures-1]').click();
+    assert.deepEqual(await required(), ['1', '1']);
   });
 
   it('stays in Spanish when a control changes', async () => {
@@ -130,19 +155,19 @@ describe('the benchmark page in a browser', () => {
     assert.match(await result(), /^one-round r=1 w=2 is the best[^]*down 0\.1 % .* 99\.9997 %/);
     for (const invalid of ['', '-1', '101']) {
       await probability.fill(invalid);
-      assert.equal(await page.locator('#choice').innerText(), 'Enter a percentage from 0 to 100.');
+      assert.equal(await page.locator('.choice').innerText(), 'Enter a percentage from 0 to 100.');
     }
     for (const extreme of ['0', '100']) {
       await probability.fill(extreme);
       await probability.press('Enter');
-      assert.doesNotMatch(await page.locator('#choice').innerHTML(), /NaN|Infinity/);
+      assert.doesNotMatch(await page.locator('.choice').innerHTML(), /NaN|Infinity/);
     }
     assert.deepEqual(consoleMessages, []);
   });
 
   it('has controls that work by keyboard, and fit a phone', async () => {
     const { page } = await open(renderBench(bothGrids(), {}), { width: 390 });
-    assert.equal(await page.locator('#availability-chart .line-name:visible').count(), 1);
+    assert.equal(await page.locator('#availability .line-name:visible').count(), 1);
     await page.locator('#staleness-linearizable').focus();
     await page.keyboard.press('ArrowRight');
     assert.match(await page.locator('.answer').innerText(), /^one-round r=2 w=2\s+is the best/);
@@ -165,7 +190,7 @@ describe('the benchmark page in a browser', () => {
 
   it('draws distinguishable lines, with labels that do not overlap', async () => {
     const { page } = await open(renderBench(bothGrids(), {}));
-    assert.equal(await page.locator('svg.chart').count(), 8);
+    assert.equal(await page.locator('svg.chart').count(), 10);
     assert.deepEqual(await page.evaluate(clashes), []);
   });
 });

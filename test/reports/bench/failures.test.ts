@@ -74,9 +74,9 @@ describe('availability for people', () => {
     const summary = summaryOf(benchOf({ sweep: ['n=3,5,7', 'r=1..n', 'w=1..n'] }));
     const lines = summary.slice(summary.indexOf('nodes that may fail')).split('\n');
     assert(lines.every(({ length }) => length <= 110));
-    // Two headings, a row for each w and max(r, w), and one more because the recommended configuration stays apart.
-    assert.equal(lines.length, 2 + 6 + 15 + 28 + 1);
-    assert.match(summary, /n=5 r=1\.\.3 w=3 +2 +99\.99901 % +5\.2 min +2 +99\.99901 % +5\.2 min +2$/m);
+    // Two headings, a row for each w and max(r, w), and one more for each size, whose recommended configuration stays apart.
+    assert.equal(lines.length, 2 + 6 + 15 + 28 + 3);
+    assert.match(summary, /n=5 r=1\.\.2 w=3 +2 +99\.99901 % +5\.2 min +2 +99\.99901 % +5\.2 min +2$/m);
   });
 
   it('says that a system serves after a failover, and on the majority side of a partition', () => {

@@ -42,7 +42,10 @@ describe('the requirements of a benchmark', () => {
       assert.equal(best?.subject.label, name);
       const text = stripVTControlCharacters(outcomeText(results, ['repeat', 'report']));
       const lines = text.split('\n');
-      assert(lines.length <= 32 && lines.every(({ length }) => length <= 80), text);
+      assert(
+        lines.every(({ length }) => length <= 80),
+        text,
+      );
       assert(text.lastIndexOf(`\n${name} is the best`) > text.indexOf('\nreport'), text);
       const page = renderBench(results, {});
       assert(page.includes(`<strong>${name}</strong>`));

@@ -58,7 +58,7 @@ describe('the summary of a benchmark', () => {
   it('has one recommendation, beside the figures that decided it', () => {
     const text = stripVTControlCharacters(outcomeText(bothGrids(), []));
     assert.deepEqual(text.match(/.* is the best/g), ['ABD r=2 w=2 is the best']);
-    assert.match(text, /^ABD r=2 w=2 +0\.7 +2\.5 +1\.6 +1 +1 +99\.97 % +linearizable$/m);
+    assert.match(text, /^ABD, 3 nodes$.*^ +r=2 +0\.7 0\.7 0\.8 +0\.8 2\.5 6\.5 +75 lin lin$/ms);
   });
 
   it('shows prediction, overhead and measurement together', () => {
