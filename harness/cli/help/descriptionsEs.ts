@@ -52,6 +52,7 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'display help for command': 'muestra la ayuda del comando',
   'language of messages and reports': 'idioma de los mensajes y los informes',
   'cluster size': 'número de nodos',
+  'cluster size, or several such as 3,5': 'número de nodos, o varios como 3,5',
   'set an option, such as r=1; repeatable': 'fija una opción, como r=1; repetible',
   'plant a known bug in the model, and set what it needs':
     'planta un error conocido en el modelo, con las opciones que necesita',
