@@ -1,4 +1,4 @@
-/** The recipes of the contributor page work: their patches apply to a copy of the sources, compile, and run. */
+/** The recipes (recipes/README.md) work: their patches apply to a copy of the sources, compile, and run. */
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
@@ -6,7 +6,9 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { itLong } from './depth.ts';
 
-const recipes = readdirSync('test/recipes').map((name) => resolve('test/recipes', name));
+const recipes = readdirSync('test/recipes')
+  .filter((name) => name.endsWith('.patch'))
+  .map((name) => resolve('test/recipes', name));
 const sources = ['nodes', 'harness', 'workloads', 'reports', 'package.json', 'tsconfig.json'];
 
 describe('the recipes', () => {

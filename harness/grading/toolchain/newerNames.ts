@@ -1,6 +1,6 @@
 /**
  * Looks up the names that a program failed to find among those that later releases of its language added.
- * additions.json is generated from real toolchains (docs/contributing.md), so a misspelt name is not in it.
+ * additions.json is generated from real toolchains (test/recipes/README.md), so a misspelt name is not in it.
  */
 import type { ToolName, ToolVersion } from '../../contract/grading.ts';
 import type { FailedProgram } from '../blame/failedProgram.ts';
