@@ -7,7 +7,8 @@ import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { OptionSpec, System } from '../contract/system.ts';
 import { workloads } from '../../workloads/index.ts';
-import { directedTests } from '../directed/index.ts';
+import { nodesMinDefault } from '../directed/directedTest.ts';
+import { directedTests, faultsIn, type DirectedTest } from '../directed/index.ts';
 import { faults, faultsDefault, survivedBy } from '../faults/index.ts';
 import { specs } from '../specs/index.ts';
 import { checkerOf } from '../verdict/levels.ts';
@@ -90,6 +91,22 @@ function describeDatabase(database: Database, words: ListWords): string[] {
   ];
 }
 
+function describeTest(test: DirectedTest, words: ListWords): string[] {
+  const { name, mistake, nodesMin = nodesMinDefault, options = {} } = test;
+  const level = test.presumes ?? test.level ?? 'none';
+  const injected = faultsIn(test);
+  const needs = [
+    ...(level === 'none' ? [] : [level]),
+    `${nodesMin} ${words.nodes}`,
+    ...Object.entries(options).map(([option, value]) => `${option}=${value}`),
+  ];
+  const ofFaults = injected.length === 0 ? '' : `; ${words.faults} ${injected.join(', ')}`;
+  return [
+    `  ${name}: ${words.looksFor} ${phraseIn(mistake, words.language)} (${test.models.join(', ')})`,
+    `    ${words.needs} ${needs.join(', ')}${ofFaults}`,
+  ];
+}
+
 /** The details of a topic, or of everything that has this name. Throws UsageError for an unknown name. */
 export async function descriptionOf(name: string, words: ListWords): Promise<string> {
   if (Object.hasOwn(topics, name)) {
@@ -146,9 +163,7 @@ export const topics: Readonly<Record<string, (words: ListWords) => Topic | Promi
   },
   tests: (words) => ({
     heading: words.tests,
-    entries: directedTests.map(({ name, mistake, models }) =>
-      entryOf(name, `${words.looksFor} ${phraseIn(mistake, words.language)} (${models.join(', ')})`),
-    ),
+    entries: directedTests.map((test) => ({ name: test.name, lines: describeTest(test, words) })),
   }),
   specs: (words) => ({ heading: words.specs, entries: named('specs', specs, words) }),
   guarantees: (words) => ({

@@ -1,6 +1,11 @@
 /**
  * The nemesis events of a history as a typed union. A history stores them as a name and free fields, as Jepsen does.
  * Code that decides anything reads them through `decodeFaultEvent`, which accepts the events of every release.
+ *
+ * A `kind` below is the event's `f`, with these exceptions:
+ * - `start`, `stop` and `unavailable` are followed by the fault's name, as in `start-kill`. Such an event's time is when it took effect.
+ * - `power-lost` is `disk-damaged` if unsynced data was destroyed, and `disk-intact` if there was none.
+ * - `other` is whatever nothing decides by, such as `slow-sync` and `thread-pause` (round.ts), or `edge-case` (event.ts).
  */
 import { absenceEvent, type Absence } from './absence.ts';
 import { fieldsOf, type Json, type JsonObject } from '../base/json.ts';

@@ -1,11 +1,12 @@
 /**
  * The rounds of a fault sweep. The first round records the messages of the swept operation, and injects the faults after
- * its response. Every later round injects them at one of the recorded message boundaries.
+ * its response. Every later round injects them at one of the recorded message boundaries. The rounds have a time limit of their
+ * own. Those that remain are then skipped with a warning, and the test can still pass.
  */
 import type { Boundary } from '../contract/breakpoint.ts';
 import type { Step, Sweep } from './directedTest.ts';
 
-/** Maximum number of boundaries per direction. */
+/** Maximum number of boundaries per direction. If there are more, these are spread evenly from the first to the last. */
 const boundariesMax = 6;
 
 export class SweepRounds {

@@ -101,6 +101,10 @@ describe('the command line', () => {
     assert.doesNotMatch(names, /--bug/);
     assert.match(await descriptionOf('raft', listWords.en), /--bug ack-before-commit/);
     assert.match(await descriptionOf('stale-read', listWords.en), /^stale-read: looks for a program that /);
+    assert.match(
+      await descriptionOf('minority-of-two', listWords.en),
+      /\n {2}needs regular, 5 nodes, .*failover=highest-log.*; faults partition, slow$/,
+    );
   }).timeout(60_000);
 
   it('lists one topic', async () => {
