@@ -16,6 +16,7 @@ import type { FinishedRun, Step } from './followUp.ts';
 
 type View = Pick<Op, 'key' | 'value'>;
 
+/** One view that differs allows a pass. If none does after this many updates, the view may be a constant, which always converges. */
 const updatesMax = 20;
 /** Has the form of a workload's keys, and is beyond them all. */
 const untouchedKey = 'k999999';

@@ -34,6 +34,7 @@ export interface Search {
 
 /** How many other timings each stage gets. A directed test may be a long sweep, and hardly depends on luck. */
 const counts = { scenario: 21, seed: 4, test: 5 };
+/** For Python servers and executables, which are costly to simulate. */
 const slowCounts = { scenario: 14, seed: 2, test: 3 };
 
 /** Ends early if the workers are stopped. */

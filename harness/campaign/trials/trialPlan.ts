@@ -120,6 +120,7 @@ const changingMembersShare = 0.15;
 const roundSecondsMax = 60;
 /** The same for all the lapses of a seed. */
 const laggardsSecondsMax = 3600;
+/** Long enough for the leader to change while a node is still writing. */
 const slowSyncs: SlowSyncs = { share: 0.08, longestMs: 3000 };
 /** The other seeds remain for the bugs that need several rounds to end at exactly the right message. */
 const threadPausesShare = 0.75;

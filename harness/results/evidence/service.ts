@@ -17,6 +17,7 @@ import { healOf, nemesisEventsOf } from './nemesisEvents.ts';
 import type { RunScene } from './scene.ts';
 import { showsData } from './successes.ts';
 
+/** With fewer successes, or only one at each node, many failures show a lack of service. */
 const successesMin = 3;
 /** Few successes show a lack of service only beside this many failures for each, and as many more. */
 const failuresPerSuccess = 5;

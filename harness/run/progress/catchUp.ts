@@ -28,6 +28,7 @@ type Paced = Pick<FinishedRun, 'progress' | 'stalls'>;
  */
 const entriesPerLimit = 60;
 const limitsMax = 5;
+/** Real processes get the longer of the two, and a node that is then still behind gives only a warning. */
 const realLimit = { leastMs: 10_000, paces: 5 };
 /** Some programs repair a follower, or tell it the commit index, only along with a write. These come on top of one for each entry. */
 const extraWrites = 3;

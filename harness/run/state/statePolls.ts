@@ -4,6 +4,7 @@ import type { Command, Report, WireOutcome } from '../../contract/runtime.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
 import type { StateWatch } from './stateWatch.ts';
 
+/** A violation can fall between two samples, so a pass does not prove an invariant. */
 const pollMs = 200;
 const timeoutMs = 1000;
 

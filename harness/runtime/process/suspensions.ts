@@ -8,6 +8,7 @@ import type { Suspension } from '../../contract/disturbance.ts';
 import { nsPerMs } from '../../contract/event.ts';
 
 const tickMs = 100;
+/** A clock that stood still for longer counts as a suspension, which disturbs the run. */
 const gapMinNs = 1000 * nsPerMs;
 /** The thread needs CPU time to start, which a crowded machine gives slowly. */
 const startNs = 4000 * nsPerMs;

@@ -1,4 +1,11 @@
-/** The requests by which a program offers places to pause (../../pausePoints.ts). They use an option of `prctl` that Linux lacks. */
+/**
+ * The requests by which a program offers places to pause (../../pausePoints.ts). They use an option of `prctl` that Linux lacks, so a
+ * real process never pauses. A stored scenario refers to places by name, so choose names that outlast edits. In C:
+ *
+ *     int32_t answer[2] = {0, -1};
+ *     prctl(0x4f52444c, 1, "apply: lock 1\nnode.c:42", answer);
+ *     if (answer[0] > 0) usleep(1000 * answer[0]);
+ */
 import { firstRevision, newestRevision } from '../../../contract/revisions.ts';
 import { neverAgain } from '../../machine.ts';
 import { ints } from '../bytes.ts';

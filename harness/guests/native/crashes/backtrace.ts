@@ -14,6 +14,7 @@ import { firstOwnFrame } from './frames.ts';
 /** Below the limits on a step and on a sandbox, which would end the run. */
 const limits = { seconds: 30, memoryKiB: 2 ** 20, outputBytes: 2 ** 22 } as const;
 
+/** gdb reads an untrusted program, so it loads no scripts and downloads nothing. */
 const settings = [
   'set auto-load off',
   'set debuginfod enabled off',
