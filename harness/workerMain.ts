@@ -39,6 +39,8 @@ async function serve(request: RunRequest): Promise<WorkerResult> {
   const context = { signal: stop.signal, onProgress, launcher };
   if (isIsolated || settings.network !== 'netns') {
     const inside = { ...context, ...(isIsolated && { runOnHost }) };
+    if (trial !== undefined && 'published' in trial)
+      return (await import('./init/index.ts')).watchClient(settings, trial, inside);
     if (trial !== undefined) return (await import('./init/index.ts')).tryProgram(settings, trial, inside);
     const { run } = await import('./engine/run.ts');
     try {

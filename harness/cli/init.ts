@@ -13,6 +13,7 @@ import {
   manifestToCreate,
   resumedDraft,
   tryAndWrite,
+  withPastedClient,
   type Draft,
   type InitResult,
   type InitSettings,
@@ -98,8 +99,6 @@ async function init(folder: string, { language, rubric, ...flags }: Flags): Prom
   const settings =
     resumed?.settings ??
     (await completed(folder, { ...flags, ...(compose !== undefined && { compose }) }, language));
-  if (flags.client !== undefined && settings.start === undefined)
-    throw new UsageError(message('init.client-needs-start'));
   const stop = stopOnSignals(() => note(message('init.stopping')));
   try {
     const draft = resumed ?? (await draftFor(folder, settings, note, stop.signal));
@@ -159,9 +158,10 @@ async function draftFor(
   signal: AbortSignal,
 ): Promise<Draft> {
   const { start, compose } = settings;
-  if (start !== undefined) note(message('demo.running'));
-  const draft =
-    start === undefined ? draftOf(folder, settings) : await demonstratedDraft(folder, settings, signal);
+  if ((start ?? settings.client) !== undefined) note(message('demo.running'));
+  const draft = await (start === undefined
+    ? withPastedClient(folder, draftOf(folder, settings), signal)
+    : demonstratedDraft(folder, settings, signal));
   if (compose !== undefined) note(message('compose.read', { file: compose }));
   for (const line of draft.notes) note(phrase`  ${line}`);
   return draft;

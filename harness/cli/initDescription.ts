@@ -132,8 +132,5 @@ async function settingsFor(file: string, { drafting, flags }: Work): Promise<Ini
     inMemory: false,
     description: { file, trialFolder },
   };
-  const settings = await completed(program, given, flags.language, initArguments);
-  if (flags.client !== undefined && settings.start === undefined)
-    throw new UsageError(message('init.client-needs-start'));
-  return settings;
+  return completed(program, given, flags.language, initArguments);
 }

@@ -41,6 +41,15 @@ export interface Demonstration {
   readonly exceptions: readonly { readonly command: string; readonly line: string }[];
 }
 
+/** What the client's commands did, however the nodes were started. */
+export type ClientRecord = Pick<Demonstration, 'takes' | 'clientOutput' | 'exceptions' | 'replay'>;
+
+/** What a shell for the client's commands needs. */
+export type ClientSetting = Pick<
+  DemonstrationRequest,
+  'folder' | 'scratch' | 'client' | 'env' | 'isSandboxed' | 'prefix'
+>;
+
 export interface Invocation {
   readonly words: readonly string[];
   readonly env: Readonly<Record<string, string>>;

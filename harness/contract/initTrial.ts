@@ -1,11 +1,11 @@
 /** What `init` asks of a worker process, and what it learns. */
 import type { DeclaredRefusals } from './apiProfile.ts';
 import type { ApiOperation } from './apiProfile.ts';
-import type { Demonstration, DemonstrationRequest } from './demonstration.ts';
+import type { ClientRecord, ClientSetting, Demonstration, DemonstrationRequest } from './demonstration.ts';
 import type { ApiOverrides } from './submission.ts';
 
-export type InitRequest = TrialRequest | DemonstrationRequest;
-export type InitResponse = Findings | Demonstration;
+export type InitRequest = TrialRequest | DemonstrationRequest | PastedClientRequest;
+export type InitResponse = Findings | Demonstration | ClientRecord;
 
 export type Request = Pick<ApiOperation, 'method' | 'path' | 'body'>;
 
@@ -38,6 +38,12 @@ export interface TrialRequest {
   readonly cuts: boolean;
   /** Set if the manifest's mapping is known to work. */
   readonly only?: 'restart' | undefined;
+}
+
+/** Starts the nodes of a manifest, and records the client's commands. `folder` is for the nodes' copies and logs. */
+export interface PastedClientRequest extends ClientSetting, Pick<TrialRequest, 'mayDownload'> {
+  /** For each process, the port of localhost at which the commands reach it. */
+  readonly published: readonly number[];
 }
 
 export type Findings = Recognised | Restarted | Searched;

@@ -12,6 +12,7 @@ import { joined, message, phrase, phraseOfError, type Phrase } from '../contract
 import { clusterOf } from './compose/cluster.ts';
 import { findComposeFile, readServices } from './compose/services.ts';
 import { unfollowedIn } from './compose/unfollowed.ts';
+import { portsIn } from './demonstration/pasted.ts';
 import type { Layout } from './layout.ts';
 import { Project } from './project.ts';
 
@@ -51,6 +52,7 @@ export interface Draft {
   /** The text of one that also writes and reads, for the case that no mapping works. */
   readonly replaying?: string | undefined;
   readonly otherPorts?: Layout['otherPorts'];
+  readonly published?: Layout['published'];
   /** The manifest was there already, with the user's adapter. */
   readonly isResumed?: boolean;
   /** The `RUN` steps of its Dockerfiles. */
@@ -98,12 +100,13 @@ function composeDraft(folder: string, file: string, settings: InitSettings): Dra
     fromShell.add(name);
     return process.env[name];
   };
-  const cluster = clusterOf(project, readServices(project, project.pathOf('.', file), shell));
-  const { sources, steps, notes } = cluster;
+  const services = readServices(project, project.pathOf('.', file), shell);
+  const cluster = clusterOf(project, services, portsIn(settings.client ?? []));
+  const { sources, steps, notes, published } = cluster;
   const manifest = manifestOf(folder, cluster, sources, settings);
   const shellNotes =
     fromShell.size === 0 ? [] : [message('compose.from-shell', { names: [...fromShell].join(', ') })];
-  return { manifest, settings, sources, steps, notes: [...notes, ...shellNotes] };
+  return { manifest, settings, sources, steps, published, notes: [...notes, ...shellNotes] };
 }
 
 /** Throws UsageError. */

@@ -1,6 +1,7 @@
 /** What the rest of the source may use of `init`, which writes a manifest for a program. */
 export { offeredModels, promiseOf } from './claims.ts';
 export { demonstratedDraft } from './demonstration/demonstrate.ts';
+export { watchClient, withPastedClient } from './demonstration/pastedClient.ts';
 export { suggestionIn, type Suggestion } from './demonstration/readme.ts';
 export { watch } from './demonstration/watch.ts';
 export { composeFileIn, draftOf, type Draft, type InitSettings } from './draft.ts';

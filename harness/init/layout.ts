@@ -15,6 +15,8 @@ export interface Layout extends Pick<Launch, 'compile' | 'arrange'> {
   readonly fields: Omit<Manifest, 'name' | 'model'>;
   /** Other values of `ports`, if no client showed which port of each process is for clients. */
   readonly otherPorts?: readonly (readonly number[])[];
+  /** For each process, the port of this machine that a compose file leads to it. */
+  readonly published?: readonly (number | undefined)[];
   /** The first node is declared to be the leader. */
   readonly hasLeader: boolean;
   readonly notes: readonly Phrase[];
@@ -33,7 +35,7 @@ const leading = named('leader|primary|master|l[ií]der');
 export function isLeader(name: string, settings: string): boolean {
   const role =
     /^(\w*(ROLE|TYPE|MODE)=(leader|primary|master)|(\w*IS_)?(LEADER|PRIMARY|MASTER)=(true|yes)|\w*IS_(LEADER|PRIMARY|MASTER)=1|ES_LIDER=(1|true)|--?role[=\n](leader|primary|master))$/im;
-  return leading.test(name) || role.test(settings);
+  return leading.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ')) || role.test(settings);
 }
 
 /** What all processes have in common goes into `run` and `env`, and the rest into `processes`. */

@@ -22,12 +22,16 @@ export interface Mapping {
   readonly profile: ApiProfile;
   /** A node that accepts writes. */
   readonly node: NodeId;
+  /** A node that returns what was written there. In a chain, it is another one. */
+  readonly reader: NodeId;
   readonly slowestMs: number;
   /** The exchange, if clients cannot use the response to a read of a missing key. */
   readonly unclearMissing: string | undefined;
   /** Set if a rule for that response has been learnt: the mapping without it. */
   readonly unlearnt?: Mapping;
 }
+
+type Route = Pick<Mapping, 'node' | 'reader'>;
 
 interface Pair {
   readonly write: ApiOperation;
@@ -52,6 +56,8 @@ export class MappingSearch {
   private readonly seen = new Map<string, Probe>();
   /** The latest response to each read that followed an accepted write. */
   private readonly seenReads = new Map<Request, Probe>();
+  /** The user has shown the requests, so they are few, and each read can go to every node. */
+  private readonly areShown: boolean;
   private accepted: Probe | undefined;
   private mayBeStarting = false;
 
@@ -59,6 +65,7 @@ export class MappingSearch {
   constructor(prober: Prober, base: ApiProfile, { writes, reads, areDemonstrated = false }: Candidates) {
     this.prober = prober;
     this.base = base;
+    this.areShown = areDemonstrated || base.isTranslated === true;
     const { write, read }: ApiProfile['operations'] = areDemonstrated ? {} : base.operations;
     this.writes = [...(write ? [write] : []), ...writes];
     this.reads = [...(read ? [read] : []), ...reads];
@@ -88,7 +95,7 @@ export class MappingSearch {
   }
 
   /** Tries each optional operation that the mapping keeps. Returns the exchanges of those that the program lacks. */
-  async unserved({ api, profile: mapped, node }: Mapping): Promise<Readonly<Record<string, string>>> {
+  async unserved({ api, profile: mapped, node, reader }: Mapping): Promise<Readonly<Record<string, string>>> {
     const profile = { ...mapped, operations: { ...this.base.operations, ...mapped.operations } };
     const exchanges: Record<string, string> = {};
     for (const kind of optionalKinds) {
@@ -96,7 +103,8 @@ export class MappingSearch {
       const [key, value] = [this.prober.newKey(), this.prober.newValue()];
       // Once the key exists, a 404 can only be about the route.
       await this.prober.write(profile, node, key, value);
-      const exists = async (): Promise<boolean> => (await this.prober.valueAt(profile, node, key)) === value;
+      const exists = async (): Promise<boolean> =>
+        (await this.prober.valueAt(profile, reader, key)) === value;
       if (!(await this.prober.eventually(showMs, exists))) continue;
       const actions: Readonly<Record<typeof kind, Action>> = {
         cas: { kind: 'cas', key, from: value, to: this.prober.newValue() },
@@ -158,35 +166,37 @@ export class MappingSearch {
     [key, value]: readonly [string, number],
     waitMs: number,
   ): Promise<Mapping | undefined> {
-    for (const pauseMs of [0, waitMs]) {
-      await sleep(pauseMs);
+    const others = this.areShown ? this.prober.entrances.filter((other) => other !== node) : [];
+    for (const [at, reader] of [node, node, ...others].entries()) {
+      if (at === 1) await sleep(waitMs);
       for (const request of this.reads) {
-        const probe = await this.prober.read(this.profileOf({ ...half, read: request }), node, key);
+        const probe = await this.prober.read(this.profileOf({ ...half, read: request }), reader, key);
         const result = pathOf(value, probe)?.replace(key, '{key}');
-        this.seenReads.set(request, probe);
+        if (reader === node) this.seenReads.set(request, probe);
         if (result === undefined) continue;
         const isSame = (request as ApiOperation).result === result;
         const read = isSame ? request : { ...request, result };
-        const pair = await this.withMissingKeys({ ...half, read }, node, key);
-        const slowestMs = pair && (await this.readsBack(this.profileOf(pair), node));
+        const pair = await this.withMissingKeys({ ...half, read }, reader, key);
+        const slowestMs = pair && (await this.readsBack(this.profileOf(pair), { node, reader }));
         if (pair === undefined || slowestMs === undefined) continue;
-        return this.mappingOf(pair, node, slowestMs);
+        return this.mappingOf(pair, { node, reader }, slowestMs);
       }
     }
     return undefined;
   }
 
-  /** `node` has just served reads, so what it says about keys that were never written is how it says "no such key". */
-  private async mappingOf(pair: Pair, node: NodeId, slowestMs: number): Promise<Mapping> {
+  /** `reader` has just served reads, so what it says about keys that were never written is how it says "no such key". */
+  private async mappingOf(pair: Pair, { node, reader }: Route, slowestMs: number): Promise<Mapping> {
     const mapped = (one: Pair): Mapping => ({
       api: this.overridesFor(one),
       profile: this.profileOf(one),
       node,
+      reader,
       slowestMs,
       unclearMissing: undefined,
     });
     const readMissing = (): Promise<Probe> =>
-      this.prober.read(this.profileOf(pair), node, this.prober.newKey());
+      this.prober.read(this.profileOf(pair), reader, this.prober.newKey());
     const missing = await readMissing();
     if (missing.outcome.kind === 'ok') return mapped(pair);
     const unlearnt = { ...mapped(pair), unclearMissing: this.describe(missing) };
@@ -224,7 +234,7 @@ export class MappingSearch {
    * Two keys and an overwrite, so that neither an echo, a constant nor a single register passes. Returns the time of the
    * slowest request, or undefined.
    */
-  private async readsBack(profile: ApiProfile, node: NodeId): Promise<number | undefined> {
+  private async readsBack(profile: ApiProfile, { node, reader }: Route): Promise<number | undefined> {
     const [first, second] = [this.prober.newKey(), this.prober.newKey()];
     const expected = new Map<string, number>();
     let slowestMs = 0;
@@ -240,7 +250,7 @@ export class MappingSearch {
       for (const [each, latest] of expected)
         if (
           !(await this.prober.eventually(showMs, () =>
-            succeeds(this.prober.read(profile, node, each), latest),
+            succeeds(this.prober.read(profile, reader, each), latest),
           ))
         )
           return undefined;

@@ -26,9 +26,13 @@ type Server = Built & {
   readonly configs: readonly string[];
 };
 
-/** Throws UsageError if the services cannot run without Docker. */
-export function clusterOf(project: Project, services: readonly Service[]): Cluster {
-  const { servers, notes } = serversAmong(project, services);
+/** `dialled` has the ports in the client's commands. Throws UsageError if the services cannot run without Docker. */
+export function clusterOf(
+  project: Project,
+  services: readonly Service[],
+  dialled: readonly number[],
+): Cluster {
+  const { servers, notes } = serversAmong(project, services, dialled);
   const stem = ({ name }: Service): string => name.replace(/[-_]?(\d+|\b[a-z])$|_[a-z]$/, '');
   const isFront = (server: Server): boolean =>
     front.test(server.name) &&
@@ -53,7 +57,7 @@ export function clusterOf(project: Project, services: readonly Service[]): Clust
       ...server.image.env,
       ...pathVariables(server.name, server.image, [...server.sources, ...server.configs]),
     };
-    return readdressed(launchOf(project, server.name, { ...server.image, env }), all, hosts);
+    return readdressed(launchOf(project, server, { ...server.image, env }), all, hosts);
   });
   const startOrder = startOrderOf(nodes, proxies);
   const list = (some: readonly Server[]): string =>
@@ -69,6 +73,7 @@ export function clusterOf(project: Project, services: readonly Service[]): Clust
     compile: [...new Set(launches.flatMap(({ compile }) => compile))],
     arrange: [...new Set(launches.flatMap(({ arrange }) => arrange))],
     sources: [...new Set([...proxies, ...nodes].flatMap(({ sources }) => sources))],
+    published: all.map((server) => server.published.find(({ port }) => port === server.port)?.outer),
     hasLeader: leaders.length === 1 && nodes.length > 1,
     steps: [...new Set(all.flatMap(({ image }) => image.steps.map(({ text }) => text)))],
     notes: [
@@ -82,6 +87,7 @@ export function clusterOf(project: Project, services: readonly Service[]): Clust
 function serversAmong(
   project: Project,
   services: readonly Service[],
+  dialled: readonly number[],
 ): { readonly servers: readonly Server[]; readonly notes: readonly Phrase[] } {
   const read = new Map<string, readonly string[]>();
   const sourcesOf = (context: string): readonly string[] =>
@@ -91,12 +97,21 @@ function serversAmong(
   );
   const isUsed = (service: Service): boolean =>
     built.some((other) => !bystander.test(other.name) && needs(other, service));
+  // The port for clients has the same place in the list of each service.
+  const place = Math.max(
+    ...built.map(({ published }) => published.findIndex(({ outer = 0 }) => dialled.includes(outer))),
+  );
   const servers = built
     .filter((service) => !bystander.test(service.name) || isUsed(service))
     .map((service): Server => {
       const sources = service.contexts.flatMap(sourcesOf);
       const configs = configsOf(project, service, sources);
-      return { ...service, sources, configs, port: portOf(service, sources) };
+      return {
+        ...service,
+        sources,
+        configs,
+        port: service.published[place]?.port ?? portOf(service, sources),
+      };
     });
   const others = services.filter(({ name }) => !servers.some((server) => server.name === name));
   const describe = ({ name, image, imageName }: Service): Phrase =>

@@ -10,6 +10,7 @@ import { message } from '../../contract/messages/index.ts';
 import { locate, neededCopies, projectFolderOf, type Image } from './dockerfile.ts';
 import type { Launch } from '../layout.ts';
 import { isWithin, type Project } from '../project.ts';
+import type { Service } from './services.ts';
 import { interpolate, lookupIn, wordsOf, type Variables } from './variables.ts';
 
 /** Variables that describe the image's own installation. */
@@ -21,7 +22,7 @@ const privateRoot = /^\/(data|var|tmp|mnt|srv|storage|logs?|db)(\/|$)/;
 const absolutePath = /(?<=^|[\s=,]|(?<![\w})])['"]|[\w.]:(?!\/\/)|sqlite:\/\/\/)\/[\w.@/-]*/g;
 
 /** Throws UsageError. */
-export function launchOf(project: Project, name: string, image: Image): Launch {
+export function launchOf(project: Project, { name, contexts }: Service, image: Image): Launch {
   const { words, env } = commandOf(project, image);
   if (words.length === 0) throw new UsageError(message('compose.no-command', { name }));
   const copies = neededCopies(image).filter(({ to }) => !image.volumes.includes(to));
@@ -32,9 +33,11 @@ export function launchOf(project: Project, name: string, image: Image): Launch {
     ...image,
     copies: copies.filter(({ from }) => compiled === undefined || project.kindOf(from) !== undefined),
   };
+  // Without `COPY`, a `RUN` step must have fetched the files.
+  const uncopied = image.copies.length === 0 && compiled === undefined ? (contexts[0] ?? '.') : '.';
   const inPlace = kept.copies.some(({ to }) => isWithin(to, image.workdir) || isWithin(image.workdir, to))
     ? projectFolderOf(project, kept)
-    : '.';
+    : uncopied;
   // Services with the same files share one arrangement.
   const root = `.ordeal/${createHash('sha256').update(JSON.stringify(kept.copies)).digest('hex').slice(0, 6)}`;
   const folder = inPlace ?? posix.join(root, image.workdir);

@@ -153,11 +153,13 @@ function rolesOf(members: readonly Member[], entered: Member | undefined, entere
   const others = members.filter((member) => member !== leader);
   const apart = others.every(isApart) ? [] : others.filter(isApart);
   const needed = apart.filter((member) => member === entered || !bystander.test(programOf(member)));
-  if (entered !== undefined && needed.includes(entered) && new Set(needed.map(programOf)).size > 1)
-    throw new UsageError(message('demo.third-kind'));
+  // Whatever else stands behind the server that the client uses is a node.
+  const isEntered = entered !== undefined && needed.includes(entered);
+  const behind = isEntered ? needed.filter((member) => programOf(member) !== programOf(entered)) : [];
+  const replicas = others.filter((member) => !apart.includes(member));
   return {
-    nodes: [...(leader === undefined ? [] : [leader]), ...others.filter((member) => !apart.includes(member))],
-    proxies: needed,
+    nodes: [...(leader === undefined ? [] : [leader]), ...behind, ...replicas],
+    proxies: needed.filter((member) => !behind.includes(member)),
     hasLeader: leader !== undefined,
   };
 }

@@ -3,7 +3,7 @@ import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Demonstration } from '../../contract/demonstration.ts';
+import type { ClientRecord, Demonstration, Listener } from '../../contract/demonstration.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { askWorker } from '../../engine/worker.ts';
@@ -20,7 +20,7 @@ import { http2Preface } from '../protocol.ts';
 import { builtInApis, updateRouteOf } from '../builtInApis.ts';
 import { joined, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { adapterText, isUsable, type SetupRequest } from '../replay/adapterText.ts';
-import { isHttp, returnsValue } from '../replay/templates.ts';
+import { isHttp, requestsAboutKey, returnsValue } from '../replay/templates.ts';
 import { layoutOf } from './cluster.ts';
 import { fixedFilesOf, launchOf, type Stage } from './launch.ts';
 import { isRequest, joins, paced, withContext } from './pasted.ts';
@@ -99,8 +99,12 @@ async function stageIn(
   }
   const copy = join(scratch, 'copy');
   copyFolder(built, copy, [scratch, join(built, 'runs')], undefined, { keepsLinks: isSandboxed });
-  // As in a run, so that whatever else a process has is known to come from the commands.
-  const env = {
+  return { folder, built, copy, env: environmentIn(scratch, isSandboxed), startedMs: Date.now() };
+}
+
+/** As in a run, so that whatever else a process has is known to come from the commands. */
+export function environmentIn(scratch: string, isSandboxed: boolean): Stage['env'] {
+  return {
     ...packagesFor(isSandboxed ? 'sandboxed node' : 'node'),
     PATH: process.env['PATH'] ?? '',
     HOME: isSandboxed ? '/var/tmp' : homedir(),
@@ -110,39 +114,27 @@ async function stageIn(
     TMUX_TMPDIR: scratch,
     PM2_HOME: join(scratch, 'pm2'),
   };
-  return { folder, built, copy, env, startedMs: Date.now() };
 }
 
 function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings, entranceLeads = false): Draft {
-  const { servers, takes, portless } = seen;
-  const usage = usageIn(takes);
+  const { servers, portless } = seen;
   const members = servers.map((server) => ({
     ...server,
     ...launchOf(server, stage),
     // A run starts it in a copy of the folder.
     feeder: server.feeder?.replaceAll(stage.folder, '.'),
   }));
-  const replay = seen.replay !== undefined && isUsable(seen.replay) ? seen.replay : undefined;
-  const layout = layoutOf(members, usage?.entrance ?? replay?.entrance ?? takes.flat()[0], entranceLeads);
+  const layout = layoutOf(members, entranceOf(seen), entranceLeads);
   const setup = setupOf(seen, layout.fields);
-  const repeated = setup.filter(isRepeatable);
-  const replaying = replay && adapterText(replay, repeated);
-  // A mapping is easier to read and to change, so it is tried first.
-  const adapters =
-    usage === undefined && replaying !== undefined
-      ? { adapter: replaying }
-      : { adapter: repeated.length > 0 ? adapterText(undefined, repeated) : undefined, replaying };
+  const client = clientFields(seen, setup.filter(isRepeatable), settings);
   const sources = sourcesIn(stage.folder);
   const fixedFiles = new Set(servers.flatMap((server) => fixedFilesOf(server, stage)));
   return {
     manifest: manifestOf(stage.folder, layout, sources, settings),
     settings,
     sources,
-    candidates: usage?.candidates,
-    ...adapters,
+    ...client,
     otherPorts: layout.otherPorts ?? [],
-    unmappable:
-      (usage ?? replay) === undefined && takes.length > 0 ? whyUnmappable(seen, settings) : undefined,
     steps: [],
     notes: [
       ...layout.notes,
@@ -154,8 +146,37 @@ function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings, en
       ...portless.map((command) => message('demo.portless', { command })),
       ...portless.slice(0, 1).map((command) => message('demo.pipe-answers', { command })),
       ...[...fixedFiles].map((file) => message('demo.fixed-file', { file })),
-      ...(usage?.notes ?? []),
+      ...client.notes,
     ],
+  };
+}
+
+/** Where the client wrote. */
+export function entranceOf({ takes, replay }: ClientRecord): Listener | undefined {
+  return usageIn(takes)?.entrance ?? replay?.entrance ?? takes.flat()[0];
+}
+
+/** What a draft takes from the client's commands. Throws UsageError or ProgramError. */
+export function clientFields(
+  seen: ClientRecord,
+  setup: readonly SetupRequest[],
+  settings: InitSettings,
+): Pick<Draft, 'candidates' | 'adapter' | 'replaying' | 'unmappable' | 'notes'> {
+  const { takes } = seen;
+  const usage = usageIn(takes);
+  const replay = seen.replay !== undefined && isUsable(seen.replay) ? seen.replay : undefined;
+  const replaying = replay && adapterText(replay, setup);
+  const requests = requestsAboutKey(takes.at(-1) ?? [], settings.client ?? []);
+  const further = message('demo.further-requests', { requests: requests.map(excerpt).join(', ') });
+  return {
+    candidates: usage?.candidates,
+    // A mapping is easier to read and to change, so it is tried first.
+    ...(usage === undefined && replaying !== undefined
+      ? { adapter: replaying }
+      : { adapter: setup.length > 0 ? adapterText(undefined, setup) : undefined, replaying }),
+    unmappable:
+      (usage ?? replay) === undefined && takes.length > 0 ? whyUnmappable(seen, settings) : undefined,
+    notes: [...(usage?.notes ?? []), ...(requests.length > 2 ? [further] : [])],
   };
 }
 
@@ -183,7 +204,7 @@ function excerpt(bytes: string): string {
 }
 
 /** Undefined if the trial has another way to a mapping. Throws ProgramError if other client commands would help. */
-function whyUnmappable(seen: Demonstration, { model }: InitSettings): Phrase | undefined {
+function whyUnmappable(seen: ClientRecord, { model }: InitSettings): Phrase | undefined {
   const { takes, clientOutput, exceptions } = seen;
   const conversations = takes.at(-1)!.filter(({ sent }) => sent !== '');
   if (model === 'crdt' || conversations.some(({ sent }) => sent.startsWith(http2Preface))) return undefined;

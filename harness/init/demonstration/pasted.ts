@@ -34,3 +34,10 @@ export function isRequest(command: string): boolean {
 export function staysConnected(command: string): boolean {
   return /\b(nc|ncat|netcat|telnet)\s[^;&|\n]*$/.test(command);
 }
+
+/** The numbers that may be ports. Those after a colon come first. */
+export function portsIn(commands: readonly string[]): readonly number[] {
+  const text = commands.join(' ');
+  const numbers = [...(text.match(/(?<=\w:)\d{2,5}\b/g) ?? []), ...(text.match(/\b\d{4,5}\b/g) ?? [])];
+  return [...new Set(numbers.map(Number))].filter((port) => port < 2 ** 16);
+}

@@ -46,9 +46,10 @@ export class Recorder {
       const { port } = relay.address() as AddressInfo;
       rules.push(`ip daddr ${listener.host} tcp dport ${listener.port} dnat ip to ${relayAddress}:${port};`);
     }
+    // Before the rules that lead the harness to a manifest's nodes.
     const table = `table inet recorder {
       chain outgoing {
-        type nat hook output priority -100;
+        type nat hook output priority -110;
         ip saddr ${relayAddress} accept;
         ${rules.join('\n')}
       }

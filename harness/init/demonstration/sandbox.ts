@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import type { DemonstrationRequest } from '../../contract/demonstration.ts';
+import type { ClientSetting } from '../../contract/demonstration.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { nodeLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
@@ -16,11 +16,7 @@ const holder = ['sh', '-c', 'echo; read -r line'];
 const namespaces = ['--user', '--mount', '--pid', '--ipc', '--uts'];
 
 /** Returns the command prefix that enters the sandbox. Throws HarnessError. */
-export async function openSandbox({
-  folder,
-  scratch,
-  env,
-}: DemonstrationRequest): Promise<readonly string[]> {
+export async function openSandbox({ folder, scratch, env }: ClientSetting): Promise<readonly string[]> {
   const sandbox = sandboxFor(join(scratch, 'sandbox'), nodeLimits, folder);
   const [program, ...args] = sandbox.enter({
     command: holder,

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DemonstrationRequest } from '../../contract/demonstration.ts';
+import type { ClientSetting } from '../../contract/demonstration.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
 import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
@@ -20,7 +20,7 @@ export class Shell {
   constructor(
     command: string,
     input: 'pipe' | 'ignore',
-    { folder, scratch, env, prefix = [] }: DemonstrationRequest,
+    { folder, scratch, env, prefix = [] }: ClientSetting,
   ) {
     this.command = command;
     this.log = join(mkdtempSync(join(scratch, 'shell-')), 'output.log');

@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   personPauseSeconds,
+  type ClientRecord,
+  type ClientSetting,
   type Conversation,
   type Demonstration,
   type DemonstrationRequest,
@@ -148,12 +150,12 @@ function startFailure(
 }
 
 /** Runs the client twice, which shows the fields that it generates, and then tries its requests with other keys. */
-async function recordClient(
-  request: DemonstrationRequest,
-  servers: readonly Server[],
+export async function recordClient(
+  request: ClientSetting,
+  servers: readonly Pick<Server, 'listeners'>[],
   started: readonly Shell[],
   signal: AbortSignal,
-): Promise<Pick<Demonstration, 'takes' | 'clientOutput' | 'exceptions' | 'replay'>> {
+): Promise<ClientRecord> {
   if (request.client.length === 0) return { takes: [], clientOutput: [], exceptions: [], replay: undefined };
   const recorder = new Recorder();
   await recorder.intercept(servers.flatMap(({ listeners }) => listeners));
@@ -202,7 +204,7 @@ async function recordClient(
  */
 async function seekLeader(
   first: readonly Conversation[],
-  servers: readonly Server[],
+  servers: readonly Pick<Server, 'listeners'>[],
   recorder: Recorder,
   runClient: () => Promise<readonly Conversation[]>,
   signal: AbortSignal,

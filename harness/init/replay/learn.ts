@@ -46,13 +46,14 @@ export async function learnReplay(recording: Recording, signal: AbortSignal): Pr
   if (conversations.some(({ sent }) => sent.startsWith(http2Preface))) return undefined;
   const sampler = new Sampler();
   for (const entry of entriesIn(conversations, commands).slice(0, guessesMax)) {
-    const write = pairIn({ ...entry, conversations })?.write;
-    if (write === undefined || signal.aborted) continue;
+    const { write, read } = pairIn({ ...entry, conversations }) ?? {};
+    if (write === undefined || read === undefined || signal.aborted) continue;
     const calls = await callsFor(recording, entry, write.sent);
     if (calls === undefined) continue;
     const entrance = { host: write.conversation.host, port: write.conversation.port };
     for (const guess of [calls, withSpacedLengths(calls, entry)]) {
-      const samples = guess && (await sampler.sample(guess, counterpartsOf(entrance, servers)));
+      const samples =
+        guess && (await sampler.sample(guess, counterpartsOf(entrance, servers), read.conversation));
       if (samples !== undefined) return { ...samples, entrance };
     }
   }
@@ -95,12 +96,17 @@ class Sampler {
   /** The fields of the current guess need short words. */
   private isNarrow = false;
 
-  async sample(calls: Calls, nodes: readonly Listener[]): Promise<Omit<Replay, 'entrance'> | undefined> {
+  /** `reader` is where the client read. It gets the reads that a writer does not serve. */
+  async sample(
+    calls: Calls,
+    nodes: readonly Listener[],
+    reader: Listener,
+  ): Promise<Omit<Replay, 'entrance'> | undefined> {
     const [written, found, missing, refused]: [Sample[], Sample[], Sample[], Sample[]] = [[], [], [], []];
     this.isNarrow = Math.min(roomFor('key', calls), roomFor('value', calls)) < usualLengthMax;
     const readsBack = async (node: Listener, entry: Entry): Promise<boolean> => {
       const write = await this.ask(node, calls.write, entry);
-      const read = await this.awaitValue(node, calls.read, entry);
+      const read = await this.awaitValue([node, reader], calls.read, entry);
       (read === undefined || reportsFailure(write) ? refused : written).push(write);
       if (read !== undefined) found.push(read);
       return read !== undefined;
@@ -114,7 +120,7 @@ class Sampler {
     for (const each of [...fresh, ...overwrites]) if (!(await readsBack(writer, each))) return undefined;
     const entry = overwrites[0]!;
     const sampleReads = async (node: Listener): Promise<void> => {
-      const read = await this.awaitValue(node, calls.read, entry);
+      const read = await this.awaitValue([node], calls.read, entry);
       // What a node that serves no reads says about a missing key is a refusal.
       if (read === undefined) return;
       found.push(read);
@@ -155,11 +161,16 @@ class Sampler {
     return { ...entry, reply };
   }
 
-  private async awaitValue(node: Listener, call: Call, entry: Entry): Promise<Sample | undefined> {
-    for (const endMs = performance.now() + showMs; performance.now() < endMs; await sleep(100)) {
-      const sample = await this.ask(node, call, entry);
-      if (sample.reply.includes(entry.value)) return sample;
-    }
+  private async awaitValue(
+    nodes: readonly Listener[],
+    call: Call,
+    entry: Entry,
+  ): Promise<Sample | undefined> {
+    for (const endMs = performance.now() + showMs; performance.now() < endMs; await sleep(100))
+      for (const node of nodes) {
+        const sample = await this.ask(node, call, entry);
+        if (sample.reply.includes(entry.value)) return sample;
+      }
     return undefined;
   }
 

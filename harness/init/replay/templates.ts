@@ -108,6 +108,16 @@ export function entriesIn(
   return [...new Map(ranked.map(({ key, value }) => [`${key} ${value}`, { key, value }])).values()];
 }
 
+/** The different requests that name the likeliest key, without the headers of HTTP. */
+export function requestsAboutKey(
+  conversations: readonly Conversation[],
+  commands: readonly string[],
+): readonly string[] {
+  const [entry] = entriesIn(conversations, commands);
+  const requests = requestsIn(conversations).map(({ sent }) => sent.replace(/ HTTP\/1[^]*?\r\n\r\n/, ' '));
+  return [...new Set(requests.filter((sent) => entry !== undefined && has(sent, entry.key)))];
+}
+
 /** Whether a reply had a word that only an earlier request sent, as when a write was read back. */
 export function returnsValue(conversations: readonly Conversation[]): boolean {
   const requests = requestsIn(conversations);
@@ -121,8 +131,10 @@ export function returnsValue(conversations: readonly Conversation[]): boolean {
 /** The last write and the last read, since a client may have been redirected before. */
 export function pairIn({ conversations, key, value }: Take): Record<keyof Calls, Request> | undefined {
   const requests = requestsIn(conversations).filter(({ sent }) => has(sent, key));
-  const at = requests.findLastIndex(({ sent }) => has(sent, value));
-  const later = requests.slice(at + 1);
+  // A cas has the value too, but is longer.
+  const length = requests.find(({ sent }) => has(sent, value))?.sent.length;
+  const at = requests.findLastIndex(({ sent }) => has(sent, value) && sent.length === length);
+  const later = requests.slice(at + 1).filter(({ sent }) => !has(sent, value));
   const read = later.find(({ received }) => has(received, value)) ?? later[0];
   return at < 0 || read === undefined ? undefined : { write: requests[at]!, read };
 }

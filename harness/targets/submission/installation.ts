@@ -63,7 +63,7 @@ function copier(submission: Installable, built: string, runFolder: string, isSan
 
 /** The folder in which a process runs. */
 export function workingCopyOf(
-  { sharedFolder }: Installable['manifest'],
+  { sharedFolder }: Pick<Manifest, 'sharedFolder'>,
   runFolder: string,
   node: NodeId,
 ): string {

@@ -53,6 +53,15 @@ services:
     });
   });
 
+  it('and runs an image that copies nothing in its build context', () => {
+    const { run } = draft({
+      'compose.yaml': 'services:\n  a: { build: ./app }',
+      'app/Dockerfile': python.replace('COPY . .', 'RUN fetch-sources'),
+      'app/node.py': '',
+    }).manifest;
+    assert.deepEqual(run, ['env', '-C', 'app', 'python3', 'node.py']);
+  });
+
   it('and names each key, tag, variable and file that it does not follow', () => {
     const { notes } = draft({
       '.env': 'COMPOSE_FILE=other.yaml',

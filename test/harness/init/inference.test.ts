@@ -107,6 +107,12 @@ describe('the roles of demonstrated servers', () => {
     assert.equal(layoutOf(members, { host, port: 1 }).fields.clients, 'proxy');
   });
 
+  it("make a node of any other program behind the client's server", () => {
+    const members = membersOf('java Door', 'java Copy 2', 'java Copy 3', 'java Chief');
+    const { nodes, ports, clients } = layoutOf(members, { host, port: 1 }).fields;
+    assert.deepEqual([nodes, ports, clients], [3, [4, 2, 3, 1], 'proxy']);
+  });
+
   it('put the leader first, and not a node that names it', () => {
     const { fields, hasLeader } = layoutOf(
       membersOf('./kv --leader localhost:2', './kv --role leader'),

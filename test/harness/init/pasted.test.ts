@@ -67,6 +67,17 @@ const connectedNode = `
     });
   }).listen(port, '127.0.0.1');`;
 
+/** The head accepts writes, and the tail serves reads. */
+const chainNode = `
+  const net = require('node:net');
+  const [next, table] = [process.env.NEXT, new Map()];
+  net.createServer((socket) => socket.on('error', () => {}).once('data', (line) => {
+    const [verb, key, value] = String(line).trim().split(' ');
+    if (verb === 'SET' && next) return net.connect(7000, next).on('error', () => socket.end('LOST\\n')).on('data', (reply) => socket.end(reply)).write(['PASS', key, value].join(' '));
+    if (verb === 'PASS') return table.set(key, value), socket.end('OK\\n');
+    socket.end(verb !== 'GET' || next ? 'ELSEWHERE\\n' : table.has(key) ? 'VALUE ' + table.get(key) + '\\n' : 'NONE\\n');
+  })).listen(7000);`;
+
 const client = `require('node:net').connect(7001, '127.0.0.1').resume().write(process.argv.slice(2).join(' ') + '\\n')`;
 
 const lineAdapter = tcpTemplate('en').replaceAll(/ {6}\/\/ (?=[a-z])|throw unfinished.*;/g, '');
@@ -129,6 +140,25 @@ describe('ordeal init with pasted commands', function () {
     ];
     const simulated = await runCommand(['sim', folder(), ...flags]);
     assert.equal(simulated.code, 0, simulated.stdout + simulated.stderr);
+  });
+
+  it('takes a client beside a compose file, reads at the tail of a chain, and says that it learns no cas', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    write('node.cjs', chainNode);
+    write('client.cjs', client.replace('7001', 'process.env.PORT'));
+    write('Dockerfile', 'FROM node\nWORKDIR /app\nCOPY . .\nCMD ["node", "node.cjs"]');
+    const head = 'head: { build: ., ports: ["7001:7000"], environment: [NEXT=tail] }';
+    write('compose.yaml', `services:\n  ${head}\n  tail: { build: ., ports: ["7002:7000"] }`);
+    const requests = [
+      '7001 node client.cjs SET a 1',
+      '7002 node client.cjs GET a',
+      '7001 node client.cjs CAS a 1 2',
+    ];
+    const use = each('--client', ...requests.map((words) => `PORT=${words}`));
+    const { code, stderr } = await runCommand(['init', folder(), '--in-memory', ...use]);
+    assert.equal(code, 0, stderr);
+    assert.match(stderr, /no cas or other operation: .*CAS a 1 2/);
+    assert.deepEqual([manifest().client, manifest().api], ['adapter.mjs', { writes: 'leader' }]);
   });
 
   const pair = [

@@ -20,10 +20,7 @@ export const initMessages = {
     en: () => 'interrupted; nothing was written',
     es: () => 'interrumpido; no se escribió nada',
   }),
-  'init.client-needs-start': entry({
-    en: () => '--client needs --start: the commands that start the nodes to which it talks',
-    es: () => '--client necesita --start: los comandos que arrancan los nodos con los que habla',
-  }),
+
   'init.stopping': entry({
     en: () => 'stopping',
     es: () => 'deteniendo',

@@ -145,9 +145,9 @@ export const initLayoutMessages = {
   }),
   'demo.no-namespaces': entry<Texts<'why'>>({
     en: ({ why }) =>
-      `--start runs commands only in namespaces, and ${why}. Describe one node with --run instead`,
+      `--start and --client run commands only in namespaces, and ${why}. Describe one node with --run instead`,
     es: ({ why }) =>
-      `--start solo ejecuta comandos en espacios de nombres, y ${why}. En su lugar, describe un nodo con --run`,
+      `--start y --client solo ejecutan comandos en espacios de nombres, y ${why}. En su lugar, describe un nodo con --run`,
   }),
   'demo.server': entry<Texts<'role' | 'port' | 'command'>>({
     en: ({ role, port, command }) => `${role} on port ${port}: ${command}`,
@@ -179,12 +179,7 @@ export const initLayoutMessages = {
     en: ({ command, ports }) => `${command} is a server, but also starts those on ${ports}`,
     es: ({ command, ports }) => `${command} es un servidor, pero también arranca los de los puertos ${ports}`,
   }),
-  'demo.third-kind': entry({
-    en: () =>
-      'beside the nodes and the server that the client uses, there is a third kind of server. Leave it out, or use defineTest (harness/docs/own-tests.md)',
-    es: () =>
-      'además de los nodos y del servidor que usa el cliente, hay un tercer tipo de servidor. Omítelo, o usa defineTest (harness/docs/own-tests.md)',
-  }),
+
   'demo.setup': entry<Texts<'request'>>({
     en: ({ request }) => `repeated once all nodes listen: ${request}`,
     es: ({ request }) => `se repite cuando todos los nodos escuchan: ${request}`,
@@ -265,6 +260,12 @@ export const initLayoutMessages = {
       `the start commands made ${file}, which a node needs. Pass a command that makes it in the program's folder as --build`,
     es: ({ file }) =>
       `los comandos de arranque crearon ${file}, que un nodo necesita. Indica con --build un comando que lo cree en la carpeta del programa`,
+  }),
+  'demo.further-requests': entry<Texts<'requests'>>({
+    en: ({ requests }) =>
+      `init learns only a write and a read from these requests, and no cas or other operation: ${requests}. To test one, add it to "api" or to the adapter`,
+    es: ({ requests }) =>
+      `de estas solicitudes, init solo aprende una escritura y una lectura, y no un cas ni otra operación: ${requests}. Para probar una, añádela a "api" o al adaptador`,
   }),
   'demo.headers': entry<Texts<'names'>>({
     en: ({ names }) => `first tried without these headers, which only an adapter can send: ${names}`,
