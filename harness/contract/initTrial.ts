@@ -2,6 +2,7 @@
 import type { DeclaredRefusals } from './apiProfile.ts';
 import type { ApiOperation } from './apiProfile.ts';
 import type { ClientRecord, ClientSetting, Demonstration, DemonstrationRequest } from './demonstration.ts';
+import type { Phrase } from './messages/message.ts';
 import type { ApiOverrides } from './submission.ts';
 
 export type InitRequest = TrialRequest | DemonstrationRequest | PastedClientRequest;
@@ -45,6 +46,9 @@ export interface PastedClientRequest extends ClientSetting, Pick<TrialRequest, '
   /** For each process, the port of localhost at which the commands reach it. */
   readonly published: readonly number[];
 }
+
+/** Yes, no, or why the trial could not tell. Only the first two enter a manifest. */
+export type Answer = boolean | { readonly untold: Phrase };
 
 export type Findings = Recognised | Restarted | Searched;
 
@@ -103,7 +107,7 @@ export interface Mapped {
   /** Some process sent something to another. */
   readonly hasTraffic: boolean;
   /** The value was gone after all nodes had been killed. */
-  readonly losesData: boolean;
+  readonly losesData: Answer;
   /** An adapter's `setup` had joined the nodes, and writes no longer spread once they had been killed. */
   readonly forgetsSetup?: boolean;
   /** Absent if the nodes were not cut off. */
@@ -116,4 +120,8 @@ export interface Takeover {
   readonly servedMs: readonly number[];
   /** The number of the node without which they accepted none. It ended the turns. */
   readonly needed?: number;
+  /** The number of the node that opened its port meanwhile. */
+  readonly heir?: number;
+  /** The others responded to nothing meanwhile, which does not show that they would not take over. */
+  readonly wereSilent?: boolean;
 }

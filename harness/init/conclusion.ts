@@ -7,7 +7,7 @@ import { updateRouteOf } from './builtInApis.ts';
 import type { Gap } from './adapterTemplate.ts';
 import type { Draft } from './draft.ts';
 import { takeoverFields } from './takeoverFields.ts';
-import type { Mapped, Searched } from '../contract/initTrial.ts';
+import type { Answer, Mapped, Searched } from '../contract/initTrial.ts';
 
 export interface Conclusion {
   readonly manifest: Manifest;
@@ -64,7 +64,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
   };
   const found: Manifest = {
     ...{ ...manifest, ...claim, ...measured.fields },
-    ...((losesData || forgetsSetup) && { durable: false }),
+    ...((losesData === true || forgetsSetup) && { durable: false }),
     ...(slowestMs > slowMs && { timeoutMs }),
     // Even an empty mapping says that the program has this model's routes, so a rubric for another model keeps them.
     api,
@@ -76,7 +76,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     ...metadataOf(api).map((name) => message('init.null-metadata', { name })),
     ...Object.entries(unserved).map(([kind, exchange]) => message('init.unserved', { kind, exchange })),
     ...(refusals ? [message('init.refusals')] : []),
-    ...(losesData ? [message('init.not-durable')] : []),
+    ...durabilityNotes(losesData),
     ...(forgetsSetup ? [message('init.forgets-setup')] : []),
     ...(slowestMs > slowMs ? [message('init.slow', { timeoutMs, ms: Math.round(slowestMs) })] : []),
     ...measured.notes,
@@ -93,6 +93,11 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     failure: message('init.needs-join', { apart }),
     gap: 'setup',
   };
+}
+
+export function durabilityNotes(losesData: Answer): readonly Phrase[] {
+  if (typeof losesData === 'object') return [message('init.durability-untold', { why: losesData.untold })];
+  return losesData ? [message('init.not-durable')] : [];
 }
 
 /** A route that the search has mapped does work, with other fields than the built-in ones. */

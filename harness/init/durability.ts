@@ -2,6 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../base/ids.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { Answer } from '../contract/initTrial.ts';
+import { message } from '../contract/messages/index.ts';
 import type { RunningCluster } from '../targets/systemUnderTest.ts';
 import type { Prober } from './prober.ts';
 
@@ -79,18 +81,22 @@ export async function counterSample(
   return (await prober.eventually(limitMs, () => sample.isKept(first))) ? sample : undefined;
 }
 
-/** False if the nodes do not come back far enough to tell. */
+/** A node that does not come back has shown nothing about its data. */
 export async function losesData(
   cluster: RunningCluster,
   prober: Prober,
-  { isReady, isKept }: Sample,
+  sample: Sample | undefined,
   limitMs: number,
-): Promise<boolean> {
+): Promise<Answer> {
+  if (sample === undefined) return { untold: message('init.no-sample') };
+  const { isReady, isKept } = sample;
   const atAnyNode = async (test: NodeTest): Promise<boolean> =>
     (await Promise.all(prober.entrances.map(test))).includes(true);
   await cluster.perform(cluster.nodes.map((node) => ({ kind: 'kill', node })));
   const problems = await cluster.perform(cluster.nodes.map((node) => ({ kind: 'start', node })));
-  if (problems.length > 0 || !(await prober.eventually(limitMs, () => atAnyNode(isReady)))) return false;
+  if (problems.length > 0) return { untold: problems[0]!.replace(/^start: /, '') };
+  if (!(await prober.eventually(limitMs, () => atAnyNode(isReady))))
+    return { untold: message('init.never-served') };
   return !(await prober.eventually(replayMs, () => atAnyNode(isKept)));
 }
 

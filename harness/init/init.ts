@@ -24,7 +24,7 @@ import { adapterTemplate, tcpTemplate } from './adapterTemplate.ts';
 import { nextAttempt, progressOf } from './attempts.ts';
 import { candidatesIn } from './candidates.ts';
 import { claimNotes } from './claims.ts';
-import { claimOf, conclude, type Conclusion } from './conclusion.ts';
+import { claimOf, conclude, durabilityNotes, type Conclusion } from './conclusion.ts';
 import type { Draft } from './draft.ts';
 import { hasAdapter, isUneditedDraft, markedAsDraft } from './earlierAttempt.ts';
 import { grpcServicesIn } from './grpc.ts';
@@ -290,8 +290,10 @@ async function tryWithoutSearch(
     signal,
     'restart',
   )) as Restarted;
-  if (!losesData) return conclusion;
-  return { manifest: { ...manifest, durable: false }, notes: [...notes, message('init.not-durable')] };
+  return {
+    manifest: { ...manifest, ...(losesData === true && { durable: false }) },
+    notes: [...notes, ...durabilityNotes(losesData)],
+  };
 }
 
 /** Tries each service of the program's .proto files that seems to have a write and a read. */

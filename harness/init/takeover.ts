@@ -32,17 +32,24 @@ export async function measureTakeover(serving: Serving): Promise<Takeover | unde
   const order = serving.nodes.toSorted((one, other) => +writers.includes(other) - +writers.includes(one));
   const servedMs: number[] = [];
   for (const node of order) {
-    const tookMs = await timeWithout(serving, node);
-    if (tookMs === undefined) return { servedMs, needed: nodeNumber(node) };
-    servedMs.push(tookMs);
+    const turn = await turnWithout(serving, node);
+    if (typeof turn !== 'number') return { servedMs, needed: nodeNumber(node), ...turn };
+    servedMs.push(turn);
     if ((await writersAmong(serving, serving.prober.entrances, returnMs)).length === 0) break;
   }
   return { servedMs };
 }
 
-/** Undefined if the others accepted no write. */
-async function timeWithout(serving: Serving, node: NodeId): Promise<number | undefined> {
-  const { cluster, prober } = serving;
+/** How long the others needed to accept a write, or else what they did instead. */
+async function turnWithout(
+  serving: Serving,
+  node: NodeId,
+): Promise<number | Pick<Takeover, 'heir' | 'wereSilent'>> {
+  const { cluster, prober, profile, nodes } = serving;
+  const portsOf = (one: NodeId): readonly number[] => cluster.listensOn?.(one) ?? [];
+  const opened = (other: NodeId): number =>
+    portsOf(other).filter((port) => portsOf(node).includes(port)).length;
+  const sharedBefore = nodes.map(opened);
   const setLinks = (mode: LinkRule['mode']): Promise<unknown> =>
     cluster.perform(linksOf(node, cluster.nodes, { ...openLink, mode }));
   await setLinks('reset');
@@ -50,8 +57,14 @@ async function timeWithout(serving: Serving, node: NodeId): Promise<number | und
   const others = prober.entrances.filter((other) => other !== node);
   const hasServed = (await writersAmong(serving, others, absenceLimits.usualMs)).length > 0;
   const tookMs = performance.now() - startMs;
+  const heir = nodes.find((other, at) => other !== node && opened(other) > sharedBefore[at]!);
+  const reads = await Promise.all(
+    hasServed ? [] : others.map((other) => prober.read(profile, other, prober.newKey())),
+  );
   await setLinks(openLink.mode);
-  return hasServed ? tookMs : undefined;
+  if (hasServed) return tookMs;
+  if (heir !== undefined) return { heir: nodeNumber(heir) };
+  return { wereSilent: reads.every(({ response }) => response.kind !== 'answer') };
 }
 
 /** Writes at each node until one accepts. A node that keeps a request waiting does not hold up the others. */

@@ -25,14 +25,16 @@ export function takeoverFields(
 ): TakeoverFields {
   if (takeover === undefined) return { fields: {}, notes: [], isReplaced: false };
   const { model, options, pace, nodes = nodesDefault, proxy, clients } = manifest;
-  const { servedMs, needed } = takeover;
+  const { servedMs, needed, heir, wereSilent = false } = takeover;
   // Where several nodes accept writes, a follower may merely keep them to itself. A proxy hides who accepts them.
   const hadSoleWriter = writers.length === 1 && (proxy === undefined || clients === 'nodes');
   const isReplaced = hadSoleWriter && servedMs.length > 0;
   const hasOption = model === 'leader-follower';
   // The option demands a takeover whichever node is away.
   const takesOver = hasOption && isReplaced && servedMs.length === nodes;
-  const isFixed = hasOption && needed === 1 && servedMs.length === 0;
+  const isRuledOut = needed !== undefined && heir === undefined && !wereSilent;
+  const node = `n${needed}`;
+  const isFixed = hasOption && isRuledOut && needed === 1 && servedMs.length === 0;
   const longestMs = Math.max(0, ...servedMs);
   const isSlow = longestMs > 1000 * ordinaryPace.failoverSeconds;
   const isQuick = !isSlow && !takesOver && servedMs.length === nodes;
@@ -48,9 +50,9 @@ export function takeoverFields(
     notes: [
       ...(takesOver ? [message('init.takes-over')] : []),
       ...(isFixed ? [message('init.fixed-leader', { seconds })] : []),
-      ...(needed !== undefined && !isFixed
-        ? [message('init.node-needed', { node: `n${needed}`, seconds })]
-        : []),
+      ...(isRuledOut && !isFixed ? [message('init.node-needed', { node, seconds })] : []),
+      ...(heir === undefined ? [] : [message('init.opens-port', { node, heir: `n${heir}` })]),
+      ...(wereSilent ? [message('init.takeover-untold', { node })] : []),
       ...(isQuick ? [message('init.serves-without-each')] : []),
       ...(isSlow ? [message('init.slow-takeover', { seconds: failoverSeconds })] : []),
     ],

@@ -46,8 +46,7 @@ export async function tryProgram(
     const readyMs = target.startupMs ?? 0;
     if (only === 'restart') {
       const sample = await (model.api === 'crdt' ? counterSample : firstSample)(prober, profile, readyMs);
-      const isLost = sample !== undefined && (await losesData(cluster, prober, sample, readyMs));
-      return { kind: 'restarted', losesData: isLost };
+      return { kind: 'restarted', losesData: await losesData(cluster, prober, sample, readyMs) };
     }
     if (await speaksOnlyGrpc(prober, cluster, profile))
       return { kind: 'unmapped', speaksGrpc: true, exchanges: [] };
@@ -126,12 +125,10 @@ async function tryRestart(
   written: Written,
   { readers }: Pick<Mapped, 'readers'>,
 ): Promise<Pick<Mapped, 'losesData' | 'forgetsSetup'>> {
-  if (await losesData(cluster, prober, await storeSample(prober, profile, written), readyMs))
-    return { losesData: true };
+  const answer = await losesData(cluster, prober, await storeSample(prober, profile, written), readyMs);
+  if (answer === true || cluster.nodes.some((node) => cluster.isDown(node))) return { losesData: answer };
   const adapter = config.submission && adapterFile(config.submission);
   const hasSetup = adapter !== undefined && (await loadAdapter(adapter)).setup !== undefined;
-  return {
-    losesData: false,
-    forgetsSetup: hasSetup && !(await formsAgain(prober, profile, readers.length, readyMs)),
-  };
+  const forgetsSetup = hasSetup && !(await formsAgain(prober, profile, readers.length, readyMs));
+  return { losesData: forgetsSetup ? false : answer, forgetsSetup };
 }

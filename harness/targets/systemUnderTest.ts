@@ -139,6 +139,7 @@ export interface StartContext {
 /** Usually a `ProcessCluster`. Differs if the target extends the cluster's actions or did not start the nodes. */
 export type RunningCluster = DrivenCluster &
   Pick<ProcessCluster, 'nodes' | 'url' | 'traffic' | 'applied'> &
+  Partial<Pick<ProcessCluster, 'listensOn'>> &
   Pick<Observed, 'hasListedLinks'>;
 
 export interface RunningSystem {

@@ -172,6 +172,7 @@ export function withPerform(
     endpoint: (node) => cluster.endpoint(node),
     url: (node) => cluster.url(node),
     isDown: (node) => cluster.isDown(node),
+    ...(cluster.listensOn && { listensOn: cluster.listensOn.bind(cluster) }),
     watch: (watcher) => cluster.watch(watcher),
     applied: cluster.applied,
     ...(cluster.hasListedLinks && { hasListedLinks: true }),

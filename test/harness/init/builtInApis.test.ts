@@ -103,6 +103,13 @@ describe("init's trial of a counter", () => {
     it(`finds that it ${isDurable ? 'keeps' : 'loses'} its value in a crash`, async () => {
       const { cluster, prober } = programWith({ increment, value: count }, isDurable);
       const sample = await counterSample(prober, crdtProfile, 0);
-      assert.equal(await losesData(cluster, prober, sample!, 0), !isDurable);
+      assert.equal(await losesData(cluster, prober, sample, 0), !isDurable);
     });
+
+  it('shows nothing about its value if it does not restart', async () => {
+    const { cluster, prober } = programWith({ increment, value: count }, false);
+    const sample = await counterSample(prober, crdtProfile, 0);
+    const failing = { ...cluster, perform: () => Promise.resolve(['start: n1 exited']) };
+    assert.deepEqual(await losesData(failing, prober, sample, 0), { untold: 'n1 exited' });
+  });
 });

@@ -20,6 +20,8 @@ describe('the takeover that init measures', () => {
       { ...failover('highest-log'), pace: { failoverSeconds: 3 } },
     ],
     ['none', manifest, [1], { servedMs: [], needed: 1 }, failover('none')],
+    ['no backup that opens the same port', manifest, [1], { servedMs: [], needed: 1, heir: 2 }, {}],
+    ['no followers that fall silent', manifest, [1], { servedMs: [], needed: 1, wereSilent: true }, {}],
     [
       'one that works only once',
       manifest,

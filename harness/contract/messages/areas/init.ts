@@ -212,6 +212,20 @@ export const initMessages = {
     en: () => '"durable" is false: the value was gone after all nodes were killed',
     es: () => '"durable" es false: el valor se perdió al matar todos los nodos',
   }),
+  'init.durability-untold': entry<Texts<'why'>>({
+    en: ({ why }) =>
+      `could not tell whether the data survives a crash: ${why}\n  Runs kill nodes, and cannot pass unless they come back. A port that is still in use needs SO_REUSEADDR. If the data is in memory, set "durable": false, and runs look for other bugs`,
+    es: ({ why }) =>
+      `no se pudo saber si los datos sobreviven a una caída: ${why}\n  Las ejecuciones matan nodos, y no pueden salir bien si no vuelven. Un puerto que sigue ocupado necesita SO_REUSEADDR. Si los datos están en memoria, pon "durable": false, y se buscarán otros errores`,
+  }),
+  'init.never-served': entry({
+    en: () => 'the nodes did not serve after they had been killed and restarted',
+    es: () => 'los nodos no atendieron solicitudes después de matarlos y reiniciarlos',
+  }),
+  'init.no-sample': entry({
+    en: () => 'no update showed before the restart',
+    es: () => 'no se vio ningún cambio antes del reinicio',
+  }),
   'init.forgets-setup': entry({
     en: () =>
       '"durable" is false, so runs kill no node: after a restart, writes no longer spread, and setup runs only once. To test crashes, let the nodes join through their own flags or files',
@@ -229,6 +243,18 @@ export const initMessages = {
   'init.fixed-leader': entry<{ seconds: number }>({
     en: ({ seconds }) => `"failover" is none: no other node accepted a write in ${seconds} s without n1`,
     es: ({ seconds }) => `"failover" es none: ningún otro nodo aceptó una escritura en ${seconds} s sin n1`,
+  }),
+  'init.takeover-untold': entry<Texts<'node'>>({
+    en: ({ node }) =>
+      `could not tell whether another node replaces ${node}: without it, the others responded to nothing`,
+    es: ({ node }) =>
+      `no se pudo saber si otro nodo sustituye a ${node}: sin él, los demás no respondieron a nada`,
+  }),
+  'init.opens-port': entry<Texts<'node' | 'heir'>>({
+    en: ({ node, heir }) =>
+      `${heir} took over by opening the port of ${node}. Runs cannot follow it there, so they do not test this failover. They can if it serves clients on its own port`,
+    es: ({ node, heir }) =>
+      `${heir} tomó el relevo abriendo el puerto de ${node}. Las ejecuciones no pueden seguirlo ahí, así que no prueban este cambio de líder. Sí pueden si atiende a los clientes en su propio puerto`,
   }),
   'init.serves-without-each': entry({
     en: () => 'each node was cut off in turn, and the others soon accepted a write',
