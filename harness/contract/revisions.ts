@@ -138,6 +138,8 @@ const since = {
   'interrupted-repairs': 4,
   /** A unit's test that is given a statement records what its promises need (directed/promiseRecord.ts). */
   'judged-unit-tests': 4,
+  /** A node is away only briefly if the others will get no write, or are known to accept none (run/absences). */
+  'brief-vain-absences': 4,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

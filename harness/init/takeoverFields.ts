@@ -8,15 +8,17 @@ import { nodesDefault } from '../targets/submission/asModel.ts';
 import type { Draft } from './draft.ts';
 
 export interface TakeoverFields {
-  readonly fields: Pick<Manifest, 'options' | 'pace'>;
+  readonly fields: Pick<Manifest, 'options' | 'pace' | 'random'>;
   readonly notes: readonly Phrase[];
   /** Another node accepted writes in place of the only one that had. */
   readonly isReplaced: boolean;
 }
 
-/** False if the manifest states either already. A grading measures the pace by itself, and its rubric has the claim. */
-export function isTakeoverOpen({ manifest: { options, pace }, settings }: Draft): boolean {
-  return (options?.['failover'] ?? pace?.failoverSeconds ?? settings.description) === undefined;
+/** False if the manifest states it already. A grading measures the pace by itself, and its rubric has the claim. */
+export function isTakeoverOpen({ manifest: { options, pace, random }, settings }: Draft): boolean {
+  return (
+    (options?.['failover'] ?? pace?.failoverSeconds ?? random?.needs ?? settings.description) === undefined
+  );
 }
 
 export function takeoverFields(
@@ -35,6 +37,8 @@ export function takeoverFields(
   const isRuledOut = needed !== undefined && heir === undefined && !wereSilent;
   const node = `n${needed}`;
   const isFixed = hasOption && isRuledOut && needed === 1 && servedMs.length === 0;
+  // Raft claims to do without any node, and a run must find out that it does not.
+  const isNeeded = isRuledOut && !isFixed && !isReplaced && model !== 'raft';
   const longestMs = Math.max(0, ...servedMs);
   const isSlow = longestMs > 1000 * ordinaryPace.failoverSeconds;
   const isQuick = !isSlow && !takesOver && servedMs.length === nodes;
@@ -45,6 +49,7 @@ export function takeoverFields(
       ...((takesOver || isFixed) && {
         options: { ...options, failover: takesOver ? 'highest-log' : 'none' },
       }),
+      ...(isNeeded && { random: { ...manifest.random, needs: [node] } }),
       ...(isSlow && { pace: { ...pace, failoverSeconds } }),
     },
     notes: [

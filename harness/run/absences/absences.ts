@@ -14,6 +14,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { ordinaryPace } from '../../contract/pace.ts';
+import { applies } from '../../contract/revisions.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { isOfAbsences } from '../../faults/heldFault.ts';
@@ -119,8 +120,8 @@ export class Absences {
 
   private *playTurn(stage: Stage, entry: ScheduleEntry, node: NodeId): Waits {
     const { clients, port } = this.run;
-    const limitMs =
-      this.vain < vainMax ? entry.durationMs : Math.min(entry.durationMs, absenceLimits.shortMs);
+    const isWorthWaiting = this.vain < vainMax && !this.isKnownToBeVain(node);
+    const limitMs = isWorthWaiting ? entry.durationMs : Math.min(entry.durationMs, absenceLimits.shortMs);
     this.hasFaultFailed = false;
     // Later writes to the same keys would cover one that is acknowledged and lost.
     let restsLeft = 0;
@@ -190,6 +191,12 @@ export class Absences {
     yield* wait.until(() => !clients.isWaiting, Math.min(2, absenceLimits.returnMs / wait.paceMs));
     clients.endWaiting(port.nowNs);
     stage.releaseClients();
+  }
+
+  private isKnownToBeVain(node: NodeId): boolean {
+    const { config, revision } = this.options;
+    const isNeeded = config.submission?.manifest.random?.needs?.includes(node) === true;
+    return applies('brief-vain-absences', revision) && (isNeeded || !this.canAskOthers(node));
   }
 
   /** False if clients write only at this node, so that no write could show a takeover. */

@@ -37,6 +37,14 @@ describe('the takeover that init measures', () => {
       { servedMs: [5, 6000, 5] },
       { pace: { failoverSeconds: 6 } },
     ],
+    [
+      'a node that the others need',
+      { ...manifest, model: 'eventual' },
+      [1, 2],
+      { servedMs: [], needed: 1 },
+      { random: { needs: ['n1'] } },
+    ],
+    ['no Raft that needs a node', { ...manifest, model: 'raft' }, [1, 2], { servedMs: [], needed: 1 }, {}],
     ['no measurement', manifest, [1], undefined, {}],
   ] as const;
   for (const [title, drafted, writers, takeover, fields] of rows)

@@ -7,7 +7,7 @@ import { runPaths } from '../../../../harness/store/runFolder.ts';
 import { textOfPage } from '../../../english.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { simulateInProcess } from '../../campaign/inProcess.ts';
-import { writePrimary, writeProxied } from './stores.ts';
+import { api, writePrimary, writeProxied } from './stores.ts';
 
 const firstSeed = { seed: 1, seeds: 1, rate: 10 };
 
@@ -63,6 +63,16 @@ describe('taking each node away', function () {
     const unstated = await unstatedFixed();
     // At ten operations a second, the whole wait takes 270 more than the short one.
     assert.ok(unstated.operations - operations > 200, `${operations} and ${unstated.operations}`);
+  });
+
+  it('does not wait for writes that no client sends, or without a node that is needed', async () => {
+    const newest = { ...onlyAbsences, profile: 'failover@4' };
+    const needed = await seedOf(writePrimary(folder(), 'fixed', { random: { needs: ['n1'] } }), newest);
+    assert.deepEqual([needed.valid, needed.failover?.awaySeconds], [true, 3]);
+    const oneWriter = writePrimary(folder(), 'fixed', { api: { ...api, writes: 'leader' } });
+    const [brief, whole] = [await seedOf(oneWriter, newest), await seedOf(oneWriter, onlyAbsences)];
+    assert.equal(brief.failover?.untested, 'one-writer');
+    assert.ok(whole.operations > 2 * brief.operations, `${whole.operations} and ${brief.operations}`);
   });
 
   it('is a stall if the manifest claims a takeover that does not come', async () => {

@@ -56,7 +56,7 @@ http.createServer(async (request, response) => {
   send();
 }).listen(port, '127.0.0.1');`;
 
-const api = { operations: { cas: null, delete: null, txn: null } };
+export const api = { operations: { cas: null, delete: null, txn: null } };
 
 export function writePrimary(
   folder: string,
