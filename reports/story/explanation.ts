@@ -199,7 +199,7 @@ function explainViolation(
       label: labels.promised,
       text: sentences.promised(isPromised, localized(system, language).promise),
     });
-  } else if (advice) rows.push({ label: labels.fix, text: advice.fix });
+  } else if (advice) rows.push({ label: labels.fix, text: advice.fix + wayPast(diagnosis, run, language) });
   const name = anomalyName(violation, language);
   const check = level ?? checkers[0] ?? '';
   const isRedundant =
@@ -222,6 +222,15 @@ function explainViolation(
       definition: { label: labels.guarantee, text: `${level}: ${sentences.guarantees[level]}` },
     }),
   };
+}
+
+/** The field that keeps a known limit from hiding other bugs. Only a default is offered for change, and no stated demand. */
+function wayPast({ cause }: Diagnosis, { config }: Surroundings, language: Sentences['language']): string {
+  if (cause !== 'volatile-state' || config?.submission === undefined || config.test !== undefined) return '';
+  const { manifest, rules } = config.submission;
+  const isDemanded =
+    (manifest.durable ?? manifest.survivesPowerLoss ?? manifest.random?.faults ?? rules) !== undefined;
+  return isDemanded ? '' : `. ${phraseIn(message('memory-by-design'), language)}`;
 }
 
 /** What was observed and what to check, in the terms of the system's architecture. */

@@ -170,6 +170,16 @@ describe('the explanation of a stale read', () => {
     assert.equal(explain(forgotten, killed(4)).what, `${what} 1.4 s before the read.`);
   });
 
+  it('names the field for data in memory, unless durability is a stated demand', () => {
+    const fixOf = (fields: object, rules?: object): string => {
+      const manifest = { name: 'kv', model: 'quorum', run: [], ...fields };
+      const config = { submission: { folder: '/kv', manifest, ...(rules && { rules }) } };
+      return explain(forgotten, { bands: [band('kill', 'n1', 2.5, 3)], config }).rows[1]!.text;
+    };
+    assert.match(fixOf({}), /set "durable": false/);
+    assert.doesNotMatch(fixOf({ durable: true }) + fixOf({}, { nodes: 3 }), /"durable"/);
+  });
+
   it('names no fault that hit another node, or ended before the write', () => {
     for (const unrelated of [
       band('partition', 'n2', 0, 9),

@@ -256,6 +256,12 @@ export const warningMessages = {
     es: () =>
       'busca en los registros de los nodos una solicitud de unión rechazada. Si llegó demasiado pronto, reinténtala o pasa tus comandos de arranque a ordeal init --start, que encuentra la pausa necesaria. Si todos se unieron, comprueba que reciben y aplican las escrituras',
   }),
+  'memory-by-design': entry({
+    en: () =>
+      'If the data is meant to be in memory, set "durable": false in submission.json: runs then kill no node, and look for other bugs',
+    es: () =>
+      'Si los datos deben estar solo en memoria, pon "durable": false en submission.json: así no se mata ningún nodo, y se buscan otros errores',
+  }),
   'also-stalled': entry<Texts<'explanation'>>({
     en: ({ explanation }) => `the system also stalled: ${explanation}`,
     es: ({ explanation }) => `además, el sistema se estancó: ${explanation}`,
