@@ -22,6 +22,20 @@ export interface AdapterNode extends NodeAddress {
    * Throws `NotApplied` if the connection was refused, and an ordinary error for any status other than OK.
    */
   call<Response = Readonly<Record<string, Json>>>(method: string, request?: Json): Promise<Response>;
+  /**
+   * Runs the program's own client in this node's folder, inside the sandbox if there is one. Returns `exit CODE`, a line break
+   * and the output. Throws an ordinary error if this node did not respond to it. Only on real processes, and on Linux.
+   */
+  run(command: ClientCommand): Promise<string>;
+}
+
+export interface ClientCommand {
+  /** A line for bash. */
+  readonly command: string;
+  /** Those that the client may dial, such as `127.0.0.1:7001`. They all lead to the node. */
+  readonly addresses: readonly string[];
+  /** For an update: a text, such as the key, that the client may send only once. With `true`, it may send on only one connection. */
+  readonly once?: string | true | undefined;
 }
 
 /**

@@ -8,25 +8,8 @@ export type Part =
   | { readonly kind: 'time'; readonly digits: number }
   /** A random identifier. */
   | { readonly kind: 'id'; readonly example: string }
-  | Length
-  | Padding;
-
-/** A run of one byte that fills these fields up to `width`. It may stand before or after them. */
-export interface Padding {
-  readonly kind: 'padding';
-  readonly fill: string;
-  readonly width: number;
-  readonly of: Length['of'];
-}
-
-/** `base` plus the lengths of these fields. */
-export interface Length {
-  readonly kind: 'length';
-  readonly base: number;
-  readonly of: readonly ('key' | 'value')[];
-  /** The least number of decimal digits, or undefined for a single byte. */
-  readonly digits?: number;
-}
+  /** In decimal digits. */
+  | { readonly kind: 'length'; readonly of: keyof Entry };
 
 /** What a client sent without waiting, and what it then received. A greeting has nothing sent. */
 export interface Turn {
@@ -57,9 +40,20 @@ export interface Sample extends Entry {
   readonly reply: string;
 }
 
+export interface OwnClient {
+  /** Those of the servers, such as `127.0.0.1:7001`. */
+  readonly addresses: readonly string[];
+  /** The key can be seen in what it sends. */
+  readonly showsKey: boolean;
+}
+
 export interface Replay extends Calls {
   /** Where the client wrote. */
   readonly entrance: { readonly host: string; readonly port: number };
+  /** The client's key was a number, so all must be. */
+  readonly hasNumberedKeys: boolean;
+  /** Set if the requests are the client's commands, and the replies their output. */
+  readonly client?: OwnClient;
   /** The replies to writes that were read back, to those reads, and to reads of keys that were never written. */
   readonly written: readonly Sample[];
   readonly found: readonly Sample[];

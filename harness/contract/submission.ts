@@ -76,6 +76,8 @@ export interface RandomRuns
   readonly faults?: readonly string[];
   /** The number of clients. */
   readonly concurrency?: number;
+  /** Operations a second, on real processes. */
+  readonly rate?: number;
   /** The nodes without which the others accept no write. A run does not wait long for them to. */
   readonly needs?: readonly string[];
   /** The part of the model's claim that is checked. */

@@ -132,6 +132,8 @@ export interface System {
   readonly faultsDefault?: readonly string[];
   /** The number of clients when none is given, if it chooses that itself. */
   readonly concurrencyDefault?: number | undefined;
+  /** Operations a second in a real run without `--rate`. */
+  readonly rateDefault?: number | undefined;
   /** The built-in faults that a user's test lists. */
   readonly declaredFaults?: readonly DeclaredFault[];
   /** The nodes of each role in a cluster of this size, if the system names its roles. Each role then gets brief faults. */

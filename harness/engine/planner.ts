@@ -123,7 +123,7 @@ export function planSeeded<Model extends System>(
   const {
     set = [],
     concurrency = model.concurrencyDefault ?? runDefaults.concurrency,
-    rate = runDefaults.rate,
+    rate = model.rateDefault ?? runDefaults.rate,
     timeLimit: timeLimitSeconds = runDefaults.timeLimitSeconds,
     faultInterval: faultIntervalSeconds = runDefaults.faultIntervalSeconds,
     seed,

@@ -1,13 +1,14 @@
 /** Turns the findings of a trial into the fields of the manifest, and into what the user should know about them. Pure. */
 import { fieldsOf } from '../base/json.ts';
 import type { ApiOverrides, Manifest } from '../contract/submission.ts';
+import { runsOwnClient } from '../targets/submission/adapter.ts';
 import { nodesDefault } from '../targets/submission/asModel.ts';
 import { joined, message, type Phrase } from '../contract/messages/index.ts';
 import { updateRouteOf } from './builtInApis.ts';
 import type { Gap } from './adapterTemplate.ts';
 import type { Draft } from './draft.ts';
 import { takeoverFields } from './takeoverFields.ts';
-import type { Answer, Mapped, Searched } from '../contract/initTrial.ts';
+import type { Answer, Mapped, Searched, Unmapped } from '../contract/initTrial.ts';
 
 export interface Conclusion {
   readonly manifest: Manifest;
@@ -24,24 +25,20 @@ export interface Conclusion {
 
 /** A client's default limit is a second, and requests take longer under load. */
 const slowMs = 500;
+/** For a client that starts anew for each operation. */
+const clientTimeoutMs = 3000;
+
+/** About one client runs at a time, so that the nodes keep a core. */
+function bearableRate(slowestMs: number): number {
+  return Math.min(50, Math.max(2, Math.round(1000 / slowestMs)));
+}
 
 export function conclude(draft: Draft, findings: Searched): Conclusion {
   const { manifest, settings } = draft;
-  if (findings.kind === 'unmapped') {
-    const lines = [
-      message(findings.step === 'read' ? 'init.read-failed' : 'init.write-failed'),
-      ...findings.exchanges,
-    ];
-    return {
-      manifest,
-      notes: unfinishedNotes(draft, findings),
-      failure: joined(lines, '\n  '),
-      gap: 'operations',
-      isPlainTcp: findings.speaksHttp === false && draft.candidates === undefined,
-    };
-  }
+  if (findings.kind === 'unmapped') return withoutMapping(draft, findings);
   const { slowestMs, losesData, forgetsSetup = false, writers, missed = [], unserved = {} } = findings;
   const timeoutMs = Math.ceil((3 * slowestMs) / 1000) * 1000;
+  const rate = runsOwnClient(draft.adapter) ? bearableRate(slowestMs) : undefined;
   const claim = settings.model === undefined ? claimOf(manifest, findings) : {};
   const measured = takeoverFields({ ...manifest, ...claim }, findings);
   // Only a declared leader is the same node in every run. A follower that accepts a write may keep it to itself.
@@ -66,12 +63,17 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     ...{ ...manifest, ...claim, ...measured.fields },
     ...((losesData === true || forgetsSetup) && { durable: false }),
     ...(slowestMs > slowMs && { timeoutMs }),
+    ...(rate && {
+      timeoutMs: Math.max(timeoutMs, clientTimeoutMs),
+      random: { ...manifest.random, ...measured.fields.random, rate },
+    }),
     // Even an empty mapping says that the program has this model's routes, so a rubric for another model keeps them.
     api,
   };
   const notes = [
     ...unfinishedNotes(draft, findings),
     ...routeNotes(api),
+    ...(rate ? [message('init.runs-client', { rate })] : []),
     ...missingKeyNotes(findings, manifest),
     ...metadataOf(api).map((name) => message('init.null-metadata', { name })),
     ...Object.entries(unserved).map(([kind, exchange]) => message('init.unserved', { kind, exchange })),
@@ -92,6 +94,17 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     notes,
     failure: message('init.needs-join', { apart }),
     gap: 'setup',
+  };
+}
+
+function withoutMapping(draft: Draft, findings: Searched & Unmapped): Conclusion {
+  const step = message(findings.step === 'read' ? 'init.read-failed' : 'init.write-failed');
+  return {
+    manifest: draft.manifest,
+    notes: unfinishedNotes(draft, findings),
+    failure: joined([step, ...findings.exchanges], '\n  '),
+    gap: 'operations',
+    isPlainTcp: findings.speaksHttp === false && draft.candidates === undefined,
   };
 }
 

@@ -89,7 +89,7 @@ export async function tryAndWrite(
     ...(description === undefined && (conclusion.failure === undefined || gap === 'setup')
       ? claimNotes(manifest, draft.settings.model === undefined, language)
       : []),
-    ...(conclusion.failure === undefined ? simulationNotes(folder, manifest) : []),
+    ...(conclusion.failure === undefined ? simulationNotes(folder, manifest, recorded) : []),
   ];
   return { ...conclusion, manifest, notes, ...(adapter && { adapter }) };
 }

@@ -35,6 +35,7 @@ export type ModelDefaults = Pick<
   | 'customFaults'
   | 'faultsDefault'
   | 'concurrencyDefault'
+  | 'rateDefault'
 > &
   Partial<Pick<System, 'bugs' | 'claim'>>;
 
@@ -81,7 +82,11 @@ export function reproLine(
         config.concurrency,
         defaults?.concurrencyDefault ?? runDefaults.concurrency,
       ),
-      flagOrDefault('rate', unstretched((config.rate ?? 0) * stretch), runDefaults.rate),
+      flagOrDefault(
+        'rate',
+        unstretched((config.rate ?? 0) * stretch),
+        defaults?.rateDefault ?? runDefaults.rate,
+      ),
       timeLimitFlag(
         'time-limit',
         unstretched(config.timeLimitSeconds / stretch),

@@ -19,7 +19,7 @@ import { copyProgram } from '../project.ts';
 import { http2Preface } from '../protocol.ts';
 import { builtInApis, updateRouteOf } from '../builtInApis.ts';
 import { joined, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import { adapterText, isUsable, type SetupRequest } from '../replay/adapterText.ts';
+import { adapterText, type SetupRequest } from '../replay/adapterText.ts';
 import { isHttp, requestsAboutKey, returnsValue } from '../replay/templates.ts';
 import { layoutOf } from './cluster.ts';
 import { fixedFilesOf, launchOf, type Stage } from './launch.ts';
@@ -162,9 +162,8 @@ export function clientFields(
   setup: readonly SetupRequest[],
   settings: InitSettings,
 ): Pick<Draft, 'candidates' | 'adapter' | 'replaying' | 'unmappable' | 'notes'> {
-  const { takes } = seen;
+  const { takes, replay } = seen;
   const usage = usageIn(takes);
-  const replay = seen.replay !== undefined && isUsable(seen.replay) ? seen.replay : undefined;
   const replaying = replay && adapterText(replay, setup);
   const requests = requestsAboutKey(takes.at(-1) ?? [], settings.client ?? []);
   const further = message('demo.further-requests', { requests: requests.map(excerpt).join(', ') });

@@ -33,8 +33,8 @@ export class Recorder {
   session: number | undefined;
   /** When the client last received something, by `performance.now()`. */
   repliedMs = 0;
-  /** Leads the client's connections to another server. They are recorded under the address that it dialled. */
-  detour: { readonly from: Listener; readonly to: Listener } | undefined;
+  /** Leads the client's connections to another server: those to `from`, or else all. They are recorded under the address that it dialled. */
+  detour: { readonly from?: Listener; readonly to: Listener } | undefined;
   private readonly conversations: Conversation[] = [];
   private readonly sockets: Socket[] = [];
 
@@ -77,7 +77,8 @@ export class Recorder {
     const conversation = { host, port, sent: '', received: '', turns, halfCloses: false };
     const isRecorded = this.conversations.length < conversationsMax && this.isClient(caller);
     const { detour } = this;
-    const isDiverted = isRecorded && detour?.from.host === host && detour.from.port === port;
+    const from = detour?.from ?? { host, port };
+    const isDiverted = isRecorded && detour !== undefined && from.host === host && from.port === port;
     const target = isDiverted ? detour.to : { host, port };
     const server = connect({
       host: target.host,

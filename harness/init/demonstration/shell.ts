@@ -2,12 +2,15 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync } from 'node:fs';
 import { join } from 'node:path';
+import { orElse } from '../../base/orElse.ts';
 import type { ClientSetting } from '../../contract/demonstration.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
-import { tailOf } from '../../runtime/process/tailOf.ts';
+import { tailOf, textBefore } from '../../runtime/process/tailOf.ts';
+import { replyOf } from '../../targets/submission/clientCommand.ts';
 import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 
 const linesShown = 8;
+const replyBytesMax = 4000;
 
 export class Shell {
   readonly command: string;
@@ -48,6 +51,18 @@ export class Shell {
 
   get hasFailed(): boolean {
     return !this.isRunning && this.child.exitCode !== 0;
+  }
+
+  /** Its exit code and output, as an adapter gets them. Empty if it has not ended by itself. */
+  get reply(): string {
+    const code = this.child.exitCode;
+    return code === null
+      ? ''
+      : replyOf(code, Buffer.from(textBefore(this.log, Infinity, replyBytesMax)).toString('latin1'));
+  }
+
+  kill(): void {
+    orElse(() => process.kill(-this.child.pid!, 'SIGKILL'), false);
   }
 
   /** The end of what it has printed. */

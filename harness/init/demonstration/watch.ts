@@ -16,7 +16,7 @@ import {
 import { Interrupted, ProgramError } from '../../contract/exit.ts';
 import { lastExceptionIn } from '../nodeErrors.ts';
 import { http2Preface, protocolAt } from '../protocol.ts';
-import { counterpartsOf, learnReplay } from '../replay/learn.ts';
+import { counterpartsOf, learnReplay, type Recording } from '../replay/learn.ts';
 import { returnsValue } from '../replay/templates.ts';
 import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import { Census } from './census.ts';
@@ -30,6 +30,8 @@ const pollMs = 100;
 const quietMs = { alone: 1500, withLauncher: 8000 };
 const startMsMax = 120_000;
 const clientMsMax = 30_000;
+/** A client that is led to a follower may retry for ever. */
+const sampleMsMax = 5000;
 /** A client may fail while the nodes elect a leader. */
 const electionMs = 10_000;
 /** Long enough for a timestamp in seconds to change. */
@@ -187,15 +189,31 @@ export async function recordClient(
     return line === undefined ? [] : [{ command, line }];
   });
   const recording = {
-    commands: request.client,
+    // A run starts them in a copy of the folder.
+    commands: request.client.map((command) => command.replaceAll(request.folder, '.')),
     takes,
     servers: servers.map(({ listeners }) => listeners),
-    record,
+    printed: shells.map(({ output }) => output).join('\n'),
+    run: commandRunner(request, recorder, signal),
   };
   const mayBeEarly = performance.now() < electedMs;
   let replay = await learnReplay(recording, signal);
   if (mayBeEarly) replay ??= await learnReplay(recording, signal);
   return { takes, clientOutput, exceptions, replay };
+}
+
+/** The commands run one at a time, since the recorder follows only one. */
+function commandRunner(request: ClientSetting, recorder: Recorder, signal: AbortSignal): Recording['run'] {
+  let last = Promise.resolve('');
+  const run: Recording['run'] = async (command, to) => {
+    recorder.detour = { to };
+    const shell = new Shell(command, 'ignore', request);
+    await followClient(shell, recorder, signal, sampleMsMax);
+    const { reply } = shell;
+    shell.kill();
+    return recorder.take().some(({ received }) => received !== '') ? reply : '';
+  };
+  return (command, to) => (last = last.then(() => run(command, to)));
 }
 
 /**
@@ -227,10 +245,15 @@ async function seekLeader(
 }
 
 /** Records a command until it has ended, or has nothing more to say. */
-async function followClient(shell: Shell, recorder: Recorder, signal: AbortSignal): Promise<void> {
+async function followClient(
+  shell: Shell,
+  recorder: Recorder,
+  signal: AbortSignal,
+  limitMs = clientMsMax,
+): Promise<void> {
   recorder.session = shell.session;
   const startMs = performance.now();
-  while (shell.isRunning && performance.now() < startMs + clientMsMax) {
+  while (shell.isRunning && performance.now() < startMs + limitMs) {
     await pause(pollMs, signal);
     const isIdle = recorder.repliedMs > startMs && performance.now() > recorder.repliedMs + quietMs.alone;
     // A server with one thread would serve nobody else meanwhile.

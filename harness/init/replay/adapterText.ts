@@ -1,8 +1,7 @@
 /** Writes an adapter that repeats what the user's commands sent. It runs outside any sandbox, so all data is escaped. Pure. */
 import { unknownReplyCode } from '../../contract/operationError.ts';
-import type { Call, Length, Part, Replay, Turn } from '../../contract/replay.ts';
-import { roomFor } from './padding.ts';
-import { endOf, hasShape, isGeneralError, lengthByteOf, shapesOf } from './shapes.ts';
+import type { Call, OwnClient, Part, Replay, Turn } from '../../contract/replay.ts';
+import { endOf, isGeneralError, shapesOf } from './shapes.ts';
 import { bytesOf, isHttp, withoutFraming } from './templates.ts';
 import { imports, overHttp, overTcp, quoted } from './transports.ts';
 
@@ -17,16 +16,9 @@ const header = `// A client adapter, which init wrote from what your commands se
 // See "Client adapters" in harness/docs/your-program.md. Each character of a string is one byte.
 ${imports}`;
 
-const byte = `// The lowest byte of a length. How the protocol encodes one beyond the limit is not known.
-function byte(length, limit) {
-  if (length > limit) throw new NotApplied('the key or the value is too long for this adapter');
-  return String.fromCharCode(length);
-}`;
-
-const padding = `// Fills fields of this length up to their width. One byte is left to end them, as C needs.
-function padding(fill, width, length) {
-  if (length >= width) throw new NotApplied('the key or the value is too long for its field');
-  return fill.repeat(width - length);
+const numberedKeys = `// The program takes only numbers as keys. Nine digits make a collision unlikely.
+function keyOf(name) {
+  return String(1e8 + (createHash('sha256').update(String(name)).digest().readUInt32BE() % 9e8));
 }`;
 
 const newId = String.raw`// The example with a count in its last characters. A repeated id could make a correct program drop a write.
@@ -49,7 +41,7 @@ function match(shapes, reply, key, value = '([\\w.:-]+)') {
 
 // The error for a reply that is not a success. By its code, Ordeal counts and quotes those that no pattern matches.
 function failure(Type, reply, key, value) {
-  const quoted = JSON.stringify(reply.replace(/\0{4,}/g, '\0…').slice(0, 200));
+  const quoted = JSON.stringify(reply.slice(0, 200));
   if (match(replies.refused, reply, key, value)) return new Type('refused with ' + quoted);
   return Object.assign(new Type('unknown reply ' + quoted), { code: '${unknownReplyCode}', reply });
 }
@@ -60,11 +52,12 @@ const words = new Set();
 // Null if the key is missing, and undefined if the reply is not known.
 function valueIn(reply, key) {
   if (match(replies.missing, reply, key)) return null;
-  const value = isWhole(reply) ? match(replies.found, reply, key)?.[1] : undefined;
+  const value = match(replies.found, reply, key)?.[1];
   return /^\d+$/.test(value) || words.has(value) ? value : undefined;
 }
 
-async function read(node, { key }) {
+async function read(node, { key: name }) {
+  const key = keyOf(name);
   const isKnown = (reply) => {
     const value = valueIn(reply, key);
     return value === null ? !valueMayFollow : value !== undefined || match(replies.refused, reply, key);
@@ -75,24 +68,21 @@ async function read(node, { key }) {
   return value;
 }
 
-async function write(node, { key, value }) {
+async function write(node, { key: name, value }) {
+  const key = keyOf(name);
   if (!/^\d+$/.test(value)) words.add(word(value));
   const isKnown = (reply) => match([...replies.written, ...replies.refused], reply, key, value);
   const reply = await send(node, requests.write(word(key), word(value)), isKnown);
   if (!match(replies.written, reply, key, value)) throw failure(Error, reply, key, value);
 }`;
 
-const spareKey = 'ordealspare';
-
-const writeAtLeader = (
-  key: string,
-): string => `// A deposed leader may refuse a write that still takes effect, so a refusal proves nothing. A node therefore gets
+const writeAtLeader = `// A deposed leader may refuse a write that still takes effect, so a refusal proves nothing. A node therefore gets
 // real writes only after it has accepted one to a spare key.
 const accepting = new WeakSet();
 
 async function writeAtLeader(node, entry) {
   if (!accepting.has(node)) {
-    await write(node, { key: '${key}', value: 1 }).catch((error) => {
+    await write(node, { key: 'ordealspare', value: 1 }).catch((error) => {
       throw Object.assign(new NotApplied(error.message), { code: error.code, reply: error.reply });
     });
     accepting.add(node);
@@ -115,36 +105,39 @@ async function setup({ nodes, proxies }) {
   }
 }`;
 
-/** Whether its replies tell a write that was done from one that was not. */
-export function isUsable({ written, refused }: Replay): boolean {
-  const shapes = shapesOf(written);
-  const distinct = refused.filter(({ reply }) => written.every((sample) => sample.reply !== reply));
-  return shapes.length > 0 && !distinct.some((sample) => hasShape(shapes, sample));
-}
-
 /** Without `replay`, the adapter only sets the cluster up, and requests follow the manifest's `api`. */
 export function adapterText(replay: Replay | undefined, setupRequests: readonly SetupRequest[]): string {
-  const transport = replay && transportOf(bytesOf(replay.write.request, { key: 'k', value: '1' }));
+  const transport = replay?.client
+    ? 'overClient'
+    : replay && transportOf(bytesOf(replay.write.request, { key: 'k', value: '1' }));
   const transports = [transport, ...setupRequests.map(({ sent }) => transportOf(sent))];
   const hasSetup = setupRequests.length > 0;
   const hasFollowers = replay !== undefined && replay.refused.length > 0;
   const fields = [
     // The default would open a connection without a request, on which some servers crash.
-    transports.includes('overTcp') && 'connect: (node) => node',
+    (transports.includes('overTcp') || replay?.client) && 'connect: (node) => node',
     hasSetup && 'setup',
     replay && `operations: { read, ${hasFollowers ? 'write: writeAtLeader' : 'write'} }`,
   ];
   const sections = [
-    header,
+    replay?.hasNumberedKeys ? `${header}\nimport { createHash } from 'node:crypto';` : header,
     hasSetup && `const setupRequests = [\n${setupRequests.map(setupLine).join('')}];`,
     ...(replay === undefined ? [] : [...protocolOf(replay), `const send = ${transport};`, matching]),
-    hasFollowers && writeAtLeader(spareKey.slice(0, roomFor('key', replay))),
+    hasFollowers && writeAtLeader,
+    replay?.client && overClient(replay.client),
     hasSetup && setup,
     transports.includes('overTcp') && overTcp,
     transports.includes('overHttp') && overHttp,
     `export default { ${fields.filter(Boolean).join(', ')} };\n`,
   ];
   return sections.filter(Boolean).join('\n\n');
+}
+
+function overClient({ addresses }: OwnClient): string {
+  return `// Runs your client, whose addresses all lead to this node. Returns its exit code and its output.
+function overClient(node, { request, once }) {
+  return node.run({ command: request, addresses: [${addresses.map(quoted).join(', ')}], once });
+}`;
 }
 
 function transportOf(request: string): 'overHttp' | 'overTcp' {
@@ -158,7 +151,8 @@ function setupLine({ process, sent, received, halfCloses }: SetupRequest): strin
   return `  { to: ${process}, over: ${transportOf(sent)}, ${request}, done: /${done}/ },\n`;
 }
 
-function protocolOf({ write, read, written, found, missing, refused }: Replay): readonly string[] {
+function protocolOf(replay: Replay): readonly string[] {
+  const { write, read, written, found, missing, refused, client, hasNumberedKeys } = replay;
   const samples = { written, found, missing: missing.filter((sample) => !isGeneralError(sample)), refused };
   const replies = Object.entries(samples).map(
     ([name, each]) =>
@@ -166,55 +160,34 @@ function protocolOf({ write, read, written, found, missing, refused }: Replay): 
         .map((shape) => `/${shape}/`)
         .join(', ')}],\n`,
   );
-  const length = lengthByteOf(found);
-  const isWhole = length
-    ? `(reply) => reply.length === reply.charCodeAt(${length.at}) + ${length.rest}`
-    : '() => true';
+  const once = client === undefined ? [] : [client.showsKey ? 'once: key' : 'once: true'];
   const mayFollow = missing.some((one) => found.some(({ reply }) => reply.startsWith(one.reply)));
   const parts = [...write.request, ...read.request];
   return [
-    `const requests = {\n  write: (key, value) => ${callText(write)},\n  read: (key) => ${callText(read)},\n};`,
+    `const requests = {\n  write: (key, value) => ${callText(write, once)},\n  read: (key) => ${callText(read)},\n};`,
     `// Only "written" acknowledges a write. After any other reply, its outcome is unknown.\nconst replies = {\n${replies.join('')}};`,
-    `// Whether a reply with a value is as long as it says, if it says so.\nconst isWhole = ${isWhole};`,
     `// Whether the reply for a missing key is also the start of a reply with a value.\nconst valueMayFollow = ${mayFollow};`,
-    ...(parts.some((part) => part.kind === 'length' && part.digits === undefined) ? [byte] : []),
-    ...(parts.some(({ kind }) => kind === 'padding') ? [padding] : []),
+    hasNumberedKeys ? numberedKeys : 'const keyOf = String;',
     ...(parts.some(({ kind }) => kind === 'id') ? [newId] : []),
   ];
 }
 
-function callText({ opening, request, halfCloses }: Call): string {
+function callText({ opening, request, halfCloses }: Call, further: readonly string[] = []): string {
   const steps = opening.map(({ sent, received }) => `{ send: ${quoted(sent)}, until: /${endOf(received)}/ }`);
   const fields = [
     ...(steps.length > 0 ? [`opening: [${steps.join(', ')}]`] : []),
     `request: ${request.map(partText).join(' + ')}`,
     ...(halfCloses ? ['halfCloses: true'] : []),
+    ...further,
   ];
   return `({\n${fields.map((field) => `    ${field},\n`).join('')}  })`;
-}
-
-/** Long runs of NULs are counted. */
-function bytesText(bytes: string): string {
-  const pieces = String(bytes)
-    .split(/(\0{8,})/)
-    .filter((piece) => piece !== '');
-  const textOf = (piece: string): string =>
-    /^\0{8,}$/.test(piece) ? `${quoted('\0')}.repeat(${piece.length})` : quoted(piece);
-  return pieces.map(textOf).join(' + ') || quoted('');
 }
 
 /** The parts come from a process beside the program, so not even their names and numbers are copied. */
 function partText(part: Part): string {
   const variable = (name: string): string => (name === 'key' ? 'key' : 'value');
-  const lengthsOf = ({ of }: Pick<Length, 'of'>): string[] => of.map((name) => `${variable(name)}.length`);
-  if (part.kind === 'bytes') return bytesText(part.bytes);
-  if (part.kind === 'padding')
-    return `padding(${quoted(part.fill)}, ${Number(part.width)}, ${lengthsOf(part).join(' + ')})`;
+  if (part.kind === 'bytes') return quoted(part.bytes);
   if (part.kind === 'id') return `newId(${quoted(part.example)})`;
   if (part.kind === 'time') return `(Date.now() + '000000').slice(0, ${Number(part.digits)})`;
-  if (part.kind !== 'length') return variable(part.kind);
-  const sum = [...(part.base === 0 ? [] : [Number(part.base)]), ...lengthsOf(part)].join(' + ');
-  // A varint needs a second byte from 128 on. A length that was seen near or beyond that is a plain byte.
-  if (part.digits === undefined) return `byte(${sum}, ${part.base < 114 ? 127 : 255})`;
-  return part.digits === 1 ? `String(${sum})` : `String(${sum}).padStart(${Number(part.digits)}, '0')`;
+  return part.kind === 'length' ? `String(${variable(part.of)}.length)` : variable(part.kind);
 }

@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Listener } from '../../contract/demonstration.ts';
 import type { Call, Entry } from '../../contract/replay.ts';
 import { headEnd } from '../../wire/httpHead.ts';
-import { unpaddedLength } from './padding.ts';
 import { bytesOf, isHttp } from './templates.ts';
 
 export interface Exchange {
@@ -16,12 +15,7 @@ export interface Exchange {
 
 const replyMs = 4000;
 const silenceMs = 150;
-/** With its padding, a reply may be as long as the written adapter accepts. */
-const replyBytesMax = { unpadded: 4000, padded: 65_536 };
-
-function isTooLong(reply: string): boolean {
-  return reply.length > replyBytesMax.padded || unpaddedLength(reply) > replyBytesMax.unpadded;
-}
+const replyBytesMax = 4000;
 
 export async function exchange({ host, port }: Listener, call: Call, entry: Entry): Promise<Exchange> {
   const request = bytesOf(call.request, entry);
@@ -32,13 +26,13 @@ export async function exchange({ host, port }: Listener, call: Call, entry: Entr
   socket.on('data', (chunk: Buffer) => {
     received += chunk.toString('latin1');
     endMs = performance.now() + silenceMs;
-    if (isTooLong(received)) socket.destroy();
+    if (received.length > replyBytesMax) socket.destroy();
   });
   const receive = async (waitMs: number): Promise<string> => {
     [received, endMs] = ['', performance.now() + waitMs];
     const limitMs = endMs + replyMs;
     while (!socket.destroyed && performance.now() < Math.min(endMs, limitMs)) await sleep(10);
-    return isTooLong(received) ? '' : received;
+    return received.length > replyBytesMax ? '' : received;
   };
   const greeting = await receive(silenceMs);
   for (const { sent } of call.opening) {
@@ -65,5 +59,5 @@ async function overHttp({ host, port }: Listener, request: string): Promise<stri
     signal: AbortSignal.timeout(replyMs),
   });
   const text = Buffer.from(await response.arrayBuffer()).toString('latin1');
-  return isTooLong(text) ? '' : `${response.status} ${text}`;
+  return text.length > replyBytesMax ? '' : `${response.status} ${text}`;
 }

@@ -3,20 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Conversation, Listener } from '../../contract/demonstration.ts';
 import type { Call, Calls, Entry, Replay, Sample } from '../../contract/replay.ts';
 import { http2Preface } from '../protocol.ts';
-import { exchange } from './exchange.ts';
-import { roomFor } from './padding.ts';
-import { reportsFailure } from './shapes.ts';
-import {
-  callsOf,
-  entriesIn,
-  isHttp,
-  isPacked,
-  isText,
-  pairIn,
-  replaceWord,
-  withSpacedLengths,
-  type Take,
-} from './templates.ts';
+import { commandCalls } from './commands.ts';
+import { exchange, type Exchange } from './exchange.ts';
+import { hasShape, printsMissing, reportsFailure, shapesOf } from './shapes.ts';
+import { bytesOf, callsOf, entriesIn, pairIn, withSpacedLengths } from './templates.ts';
 
 export interface Recording {
   readonly commands: readonly string[];
@@ -24,62 +14,80 @@ export interface Recording {
   readonly takes: readonly (readonly Conversation[])[];
   /** The ports of each server. */
   readonly servers: readonly (readonly Listener[])[];
-  /** Runs other client commands. */
-  record(commands: readonly string[]): Promise<readonly Conversation[]>;
+  /** The output of the last run. */
+  readonly printed: string;
+  /** Runs a command, and leads all its connections to this server. The reply is empty unless the server responded. */
+  run(command: string, server: Listener): Promise<string>;
 }
 
 const guessesMax = 4;
-/** Of the sampler's keys and values. */
-const usualLengthMax = 14;
 /** How long an acknowledged write may take to show. */
 const showMs = 1000;
-/** The key grows by one byte and the value by two, so the growth of a length tells what it counts. */
-const substitutes: readonly Entry[] = [
-  { key: 'quince', value: '52817' },
-  { key: 'kumquat', value: '6390472' },
-];
 
-/** Undefined if no written value was read back. */
+/** Undefined if no written value was read back. Bytes are far quicker than a client, and work in the simulator too. */
 export async function learnReplay(recording: Recording, signal: AbortSignal): Promise<Replay | undefined> {
-  const { commands, takes, servers } = recording;
-  const conversations = takes.at(-1) ?? [];
-  if (conversations.some(({ sent }) => sent.startsWith(http2Preface))) return undefined;
+  const conversations = recording.takes.at(-1) ?? [];
+  if (conversations.length === 0 || conversations.some(({ sent }) => sent.startsWith(http2Preface)))
+    return undefined;
   const sampler = new Sampler();
+  return (await learnBytes(recording, sampler, signal)) ?? learnCommands(recording, sampler, signal);
+}
+
+async function learnBytes(
+  { commands, takes, servers }: Recording,
+  sampler: Sampler,
+  signal: AbortSignal,
+): Promise<Replay | undefined> {
+  const conversations = takes.at(-1)!;
   for (const entry of entriesIn(conversations, commands).slice(0, guessesMax)) {
-    const { write, read } = pairIn({ ...entry, conversations }) ?? {};
-    if (write === undefined || read === undefined || signal.aborted) continue;
-    const calls = await callsFor(recording, entry, write.sent);
-    if (calls === undefined) continue;
-    const entrance = { host: write.conversation.host, port: write.conversation.port };
+    const pair = pairIn({ ...entry, conversations });
+    const calls = callsOf({ ...entry, conversations: takes[0]! }, { ...entry, conversations });
+    if (pair === undefined || calls === undefined || signal.aborted) continue;
+    const nodes = counterpartsOf(pair.write.conversation, servers);
     for (const guess of [calls, withSpacedLengths(calls, entry)]) {
-      const samples =
-        guess && (await sampler.sample(guess, counterpartsOf(entrance, servers), read.conversation));
-      if (samples !== undefined) return { ...samples, entrance };
+      const replay =
+        guess && (await sampler.sample(guess, entry, { nodes, reader: pair.read.conversation, exchange }));
+      if (replay !== undefined) return isUsable(replay) ? replay : undefined;
     }
   }
   return undefined;
 }
 
-/** `sent` is the recorded write. */
-async function callsFor(recording: Recording, entry: Entry, sent: string): Promise<Calls | undefined> {
-  const callsIn = ([one, other]: readonly Take[]): Calls | undefined => one && other && callsOf(one, other);
-  const mayHaveLengths = !isHttp(sent) && (!isText(sent) || /^\d/.test(sent));
-  if (mayHaveLengths) return callsIn(await substitutedTakes(recording, entry));
-  // The spaces in a text may also be mere layout.
-  const padded = isPacked(sent) ? callsIn(await substitutedTakes(recording, entry)) : undefined;
-  return padded ?? callsIn(recording.takes.map((take) => ({ ...entry, conversations: take })));
+async function learnCommands(
+  recording: Recording,
+  sampler: Sampler,
+  signal: AbortSignal,
+): Promise<Replay | undefined> {
+  const { commands, takes, servers, printed } = recording;
+  const conversations = takes.at(-1)!;
+  const sent = conversations.map((conversation) => conversation.sent).join('');
+  const way: Way = {
+    nodes: counterpartsOf(conversations[0]!, servers),
+    reader: conversations.at(-1)!,
+    exchange: async (node, call, entry) => ({
+      greeting: '',
+      reply: await recording.run(bytesOf(call.request, entry), node),
+    }),
+  };
+  for (const [entry, calls] of commandCalls(commands, printed, sent).slice(0, guessesMax)) {
+    const replay = signal.aborted ? undefined : await sampler.sample(calls, entry, way);
+    if (replay === undefined) continue;
+    // A client may print the same whatever the server says.
+    if (replay.refused.some((sample) => hasShape(shapesOf(replay.written), sample))) return undefined;
+    const addresses = servers.flat().map(({ host, port }) => `${host}:${port}`);
+    const client = { addresses, showsKey: entry.key.length > 2 && sent.includes(entry.key) };
+    return isUsable(replay)
+      ? { ...replay, missing: replay.missing.filter(printsMissing), client }
+      : undefined;
+  }
+  return undefined;
 }
 
-/** Only the client knows how it encodes lengths and pads fields, so it runs again with longer words. */
-async function substitutedTakes(recording: Recording, { key, value }: Entry): Promise<readonly Take[]> {
-  const takes: Take[] = [];
-  for (const entry of substitutes) {
-    const commands = recording.commands.map((command) =>
-      replaceWord(replaceWord(command, key, entry.key), value, entry.value),
-    );
-    takes.push({ ...entry, conversations: await recording.record(commands) });
-  }
-  return takes;
+/** Whether its replies tell a write that was done from one that was not. */
+function isUsable({ written, refused }: Replay): boolean {
+  const shapes = shapesOf(written);
+  const distinct = refused.filter(({ reply }) => written.every((sample) => sample.reply !== reply));
+  return shapes.length > 0 && !distinct.some((sample) => hasShape(shapes, sample));
 }
 
 /** The entrance, and the same port of each other server. The client may have reached a follower. */
@@ -87,23 +95,32 @@ export function counterpartsOf(entrance: Listener, servers: Recording['servers']
   const isEntrance = ({ host, port }: Listener): boolean => host === entrance.host && port === entrance.port;
   const entered = servers.find((listeners) => listeners.some(isEntrance)) ?? [];
   const others = servers.filter((listeners) => listeners !== entered && listeners.length === entered.length);
-  return [entrance, ...others.map((listeners) => listeners[entered.findIndex(isEntrance)]!)];
+  return [
+    { host: entrance.host, port: entrance.port },
+    ...others.map((listeners) => listeners[entered.findIndex(isEntrance)]!),
+  ];
+}
+
+interface Way {
+  /** The first is where the client wrote. */
+  readonly nodes: readonly Listener[];
+  /** Where it read. This gets the reads that a writer does not serve. */
+  readonly reader: Listener;
+  readonly exchange: (node: Listener, call: Call, entry: Entry) => Promise<Exchange>;
 }
 
 class Sampler {
   private count = 0;
   private greeting = '';
-  /** The fields of the current guess need short words. */
-  private isNarrow = false;
+  private hasNumberedKeys = false;
+  private exchange: Way['exchange'] = exchange;
 
-  /** `reader` is where the client read. It gets the reads that a writer does not serve. */
-  async sample(
-    calls: Calls,
-    nodes: readonly Listener[],
-    reader: Listener,
-  ): Promise<Omit<Replay, 'entrance'> | undefined> {
+  /** `shown` has the client's own key and value. */
+  async sample(calls: Calls, shown: Entry, way: Way): Promise<Replay | undefined> {
     const [written, found, missing, refused]: [Sample[], Sample[], Sample[], Sample[]] = [[], [], [], []];
-    this.isNarrow = Math.min(roomFor('key', calls), roomFor('value', calls)) < usualLengthMax;
+    const { nodes, reader } = way;
+    this.hasNumberedKeys = /^\d+$/.test(shown.key);
+    this.exchange = way.exchange;
     const readsBack = async (node: Listener, entry: Entry): Promise<boolean> => {
       const write = await this.ask(node, calls.write, entry);
       const read = await this.awaitValue([node, reader], calls.read, entry);
@@ -133,6 +150,8 @@ class Sampler {
     return {
       write: this.greeted(calls.write),
       read: this.greeted(calls.read),
+      entrance: nodes[0]!,
+      hasNumberedKeys: this.hasNumberedKeys,
       written,
       found,
       missing,
@@ -148,15 +167,16 @@ class Sampler {
   /** Successive ones differ in length, so that no length in a reply looks constant. */
   private newEntry(): Entry {
     const count = ++this.count;
-    const [stem, base] = this.isNarrow ? ['q', 84_130] : ['sample', 841_300];
     return {
-      key: `${stem}${count}${'z'.repeat(1 + (count % 5))}`,
-      value: `${base + count}${'7'.repeat(count % 3)}`,
+      key: this.hasNumberedKeys
+        ? `${5200 + count}${'9'.repeat(count % 5)}`
+        : `q${count}${'z'.repeat(1 + (count % 5))}`,
+      value: `${84_130 + count}${'7'.repeat(count % 3)}`,
     };
   }
 
   private async ask(node: Listener, call: Call, entry: Entry): Promise<Sample> {
-    const { greeting, reply } = await exchange(node, call, entry);
+    const { greeting, reply } = await this.exchange(node, call, entry);
     this.greeting ||= greeting;
     return { ...entry, reply };
   }

@@ -1,8 +1,7 @@
-/** Finds the key, the value, lengths, padding and identifiers in a client's recorded requests. */
+/** Finds the key, the value, lengths and identifiers in a client's recorded requests. */
 import { randomInt } from 'node:crypto';
 import type { Conversation } from '../../contract/demonstration.ts';
-import type { Call, Calls, Entry, Length, Padding, Part, Turn } from '../../contract/replay.ts';
-import { hasSpacePadding, isFill, unpaddedLength } from './padding.ts';
+import type { Call, Calls, Entry, Part, Turn } from '../../contract/replay.ts';
 
 /** One run of the client's commands, with the key and the value that it is supposed to have used. */
 export interface Take extends Entry {
@@ -19,9 +18,7 @@ const requestBytesMax = 2000;
 /** Outside Latin-1, so no recorded byte equals them. */
 export const marks = { key: '\u{100}', value: '\u{101}' } as const;
 /** With a fixed expiry or timestamp, a correct program would seem to lose writes. */
-const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
-/** What a length may count, or a padding fill up. */
-const fieldSets = [['key'], ['value'], ['key', 'value']] as const;
+export const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
 const fieldName = /^(key|value|val|op|cmd|command|type|action|method|args|params|set|put|get|write|read)$/i;
 
 export function isText(bytes: string): boolean {
@@ -30,11 +27,6 @@ export function isText(bytes: string): boolean {
 
 function decoded(bytes: string): string {
   return Buffer.from(bytes.replaceAll(/[\u0100\u0101]/g, ''), 'latin1').toString();
-}
-
-/** Whether only a width or a length may separate the fields, so that one can touch another word. */
-export function isPacked(bytes: string): boolean {
-  return !isText(bytes) || (hasSpacePadding(bytes) && !isHttp(bytes));
 }
 
 export function isHttp(bytes: string): boolean {
@@ -51,7 +43,7 @@ export function withoutFraming(sent: string): string {
 function requestsIn(conversations: readonly Conversation[]): readonly Request[] {
   const all = conversations.flatMap((conversation) => {
     const turns = (conversation.turns ?? []).filter(
-      ({ sent }) => sent !== '' && unpaddedLength(sent) < requestBytesMax,
+      ({ sent }) => sent !== '' && sent.replaceAll(/\0+/g, '\0').length < requestBytesMax,
     );
     return turns.map(({ sent, received }, at) => ({
       sent: withoutFraming(sent),
@@ -67,18 +59,18 @@ function requestsIn(conversations: readonly Conversation[]): readonly Request[] 
   return lines.slice(0, requestsMax).map((sent) => ({ ...only, sent }));
 }
 
-function wordsIn(text: string): readonly string[] {
+export function wordsIn(text: string): readonly string[] {
   return [...new Set(text.match(/\w+(?:[.-]\w+)*/g))];
 }
 
-export function replaceWord(text: string, word: string, replacement: string): string {
+function replaceWord(text: string, word: string, replacement: string): string {
   return text.replaceAll(/\w+(?:[.-]\w+)*/g, (each) => (each === word ? replacement : each));
 }
 
 /** In binary data, the byte beside a word may happen to be a letter. A short word may occur anywhere by chance. */
 function has(bytes: string, word: string): boolean {
   const isLong = word.length > 2;
-  return wordsIn(bytes).includes(word) || (isLong && isPacked(bytes) && bytes.includes(word));
+  return wordsIn(bytes).includes(word) || (isLong && !isText(bytes) && bytes.includes(word));
 }
 
 /** The words that may be the key and the value, likeliest first. A write shares only its key with a later read. */
@@ -92,8 +84,7 @@ export function entriesIn(
   const scored = requests.flatMap((write, at) =>
     requests.slice(at + 1).flatMap((read) => {
       const content = isHttp(write.sent) ? write.sent.replace(/ HTTP\/1[^]*?\r\n\r\n/, ' ') : write.sent;
-      const embedded = isPacked(content) ? typed.filter((word) => has(content, word)) : [];
-      const words = [...new Set([...(isText(content) ? wordsIn(content) : []), ...embedded])].toReversed();
+      const words = wordsIn(content).toReversed();
       const keys = words.filter((word) => has(read.sent, word));
       const values = words.filter((word) => !keys.includes(word));
       return keys.flatMap((key) =>
@@ -139,12 +130,13 @@ export function pairIn({ conversations, key, value }: Take): Record<keyof Calls,
   return at < 0 || read === undefined ? undefined : { write: requests[at]!, read };
 }
 
-/** Undefined if the two takes differ in a way that cannot be reproduced, as in a checksum, or have a fixed time. */
+/** Undefined if the takes are not text, have a fixed time, or differ in a way that cannot be reproduced. */
 export function callsOf(one: Take, other: Take): Calls | undefined {
   const [first, second] = [pairIn(one), pairIn(other)];
   if (first === undefined || second === undefined) return undefined;
   const [write, read] = (['write', 'read'] as const).map((kind): Call | undefined => {
     const { sent, before, conversation } = second[kind];
+    if (!isHttp(sent) && !isText(conversation.sent + conversation.received)) return undefined;
     const request = partsOf([first[kind].sent, one], [sent, other]);
     if (request?.some((part) => part.kind === 'bytes' && fixedTime.test(part.bytes))) return undefined;
     const opening = before.filter((turn) => !has(turn.sent, other.key));
@@ -154,13 +146,8 @@ export function callsOf(one: Take, other: Take): Calls | undefined {
 }
 
 function tokensOf(bytes: string, { key, value }: Entry): readonly string[] {
-  const marked = withMark(withMark(bytes, key, marks.key), value, marks.value);
-  return marked.match(/[\da-f][\da-f-]{7,}|\d+|\0+| +|[^]/g) ?? [];
-}
-
-function withMark(bytes: string, word: string, mark: string): string {
-  const isEmbedded = !isText(bytes) || (has(bytes, word) && !wordsIn(bytes).includes(word));
-  return isEmbedded ? bytes.replaceAll(word, mark) : replaceWord(bytes, word, mark);
+  const marked = replaceWord(replaceWord(bytes, key, marks.key), value, marks.value);
+  return marked.match(/[\da-f][\da-f-]{7,}|\d+|[^]/g) ?? [];
 }
 
 type Sent = readonly [bytes: string, entry: Entry];
@@ -173,7 +160,7 @@ function partsOf(one: Sent, other: Sent): readonly Part[] | undefined {
     const part =
       token === twins[at]
         ? constantPart(token, tokens.slice(at + 1, at + 4).join(''), one[1])
-        : varyingPart([token, one[1]], [twins[at]!, other[1]], tokens[at - 1]);
+        : generatedPart(token);
     if (part === undefined) return undefined;
     const last = parts.at(-1);
     if (part.kind !== 'bytes' || last?.kind !== 'bytes') parts.push(part);
@@ -187,8 +174,7 @@ function constantPart(token: string, following: string, entry: Entry): Part {
     if (token === marks[kind]) return { kind };
     // RESP, memcached and netstrings put a length right before its field.
     const precedes = new RegExp(`^(\r?\n|:)${marks[kind]}`).test(following);
-    if (precedes && token === String(entry[kind].length))
-      return { kind: 'length', base: 0, of: [kind], digits: 1 };
+    if (precedes && token === String(entry[kind].length)) return { kind: 'length', of: kind };
   }
   return { kind: 'bytes', bytes: token };
 }
@@ -205,7 +191,7 @@ export function withSpacedLengths(calls: Calls, entry: Entry): Calls | undefined
     if (length === null) return [part];
     return [
       { kind: 'bytes', bytes: part.bytes.slice(0, length.index) },
-      { kind: 'length', base: 0, of: [field], digits: 1 },
+      { kind: 'length', of: field },
       { kind: 'bytes', bytes: part.bytes.slice(-1) },
     ];
   };
@@ -214,42 +200,6 @@ export function withSpacedLengths(calls: Calls, entry: Entry): Calls | undefined
   return write.request.length === calls.write.request.length
     ? undefined
     : { write, read: spaced(calls.read) };
-}
-
-function varyingPart(one: Sent, other: Sent, previous: string | undefined): Part | undefined {
-  if (isFill(one[0]) && isFill(one[0] + other[0])) return paddingOf(one, other);
-  return lengthOf(one, other, previous) ?? generatedPart(one[0]);
-}
-
-/** A run that shrank by as much as the key, the value or both grew. */
-function paddingOf([token, entry]: Sent, [twin, other]: Sent): Padding | undefined {
-  for (const of of fieldSets) {
-    const width = token.length + sizeOf(of, entry);
-    if (width === twin.length + sizeOf(of, other)) return { kind: 'padding', fill: token[0]!, width, of };
-  }
-  return undefined;
-}
-
-/** A number that grew by as much as the key, the value or both. */
-function lengthOf([token, entry]: Sent, [twin, other]: Sent, previous = ''): Length | undefined {
-  const isDecimal = /^\d+$/.test(token + twin) && !previous.endsWith('\0');
-  if (!isDecimal && (token + twin).length !== 2) return undefined;
-  const numberOf = (text: string): number => (isDecimal ? Number(text) : text.charCodeAt(0));
-  for (const of of fieldSets) {
-    const base = numberOf(token) - sizeOf(of, entry);
-    if (base === numberOf(twin) - sizeOf(of, other))
-      return {
-        kind: 'length',
-        base,
-        of,
-        ...(isDecimal && { digits: token.startsWith('0') ? token.length : 1 }),
-      };
-  }
-  return undefined;
-}
-
-function sizeOf(fields: Length['of'], entry: Entry): number {
-  return fields.reduce((sum, field) => sum + entry[field].length, 0);
 }
 
 function generatedPart(token: string): Part | undefined {
@@ -263,12 +213,7 @@ export function bytesOf(parts: readonly Part[], entry: Entry): string {
     if (part.kind === 'bytes') return part.bytes;
     if (part.kind === 'time') return `${Date.now()}000000`.slice(0, part.digits);
     if (part.kind === 'id') return part.example.replaceAll(/(?<=\w)\w/g, () => String(randomInt(10)));
-    if (part.kind === 'padding') return part.fill.repeat(Math.max(0, part.width - sizeOf(part.of, entry)));
-    if (part.kind !== 'length') return entry[part.kind];
-    const length = part.base + sizeOf(part.of, entry);
-    return part.digits === undefined
-      ? String.fromCharCode(length)
-      : String(length).padStart(part.digits, '0');
+    return part.kind === 'length' ? String(entry[part.of].length) : entry[part.kind];
   };
   return parts.map(fill).join('');
 }

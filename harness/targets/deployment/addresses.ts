@@ -42,7 +42,8 @@ export function addressingOf(
   if (network !== 'netns') return { cluster: { ...distinct }, fixed: new Map() };
   const fixed = fixedAddressesOf(members);
   const layout = { kind: 'hosts', addresses: fixed, hostsFile: join(nodesFolder, 'hosts') } as const;
-  return { cluster: { ...distinct, network: new NamespaceNetwork(layout) }, fixed };
+  const own = deployment.hasOwnClient !== true && distinct;
+  return { cluster: { ...own, network: new NamespaceNetwork(layout) }, fixed };
 }
 
 /** The address that each member with a fixed port must have in its own namespace. */

@@ -27,6 +27,8 @@ export interface Deployment {
    * they may advertise, or over their standard streams.
    */
   readonly peering: 'links' | 'direct' | StreamPeering;
+  /** A program's own client dials the members' fixed ports. In namespaces, the harness then uses others. */
+  readonly hasOwnClient?: boolean;
   /** The options of the run. */
   readonly options: OptionValues;
   /** Whether the nodes' data outlasts a run in which they all started. */

@@ -98,3 +98,13 @@ export function replyPatternsOf(submission: Submission): ReplyPatterns | undefin
 export function isUnfinished(adapter: string): boolean {
   return /^\s*throw unfinished\(/m.test(orElse(() => readFileSync(adapter, 'utf8'), ''));
 }
+
+/** Whether the text is that of an adapter which runs the program's own client. */
+export function runsOwnClient(text: string | undefined): boolean {
+  return text?.includes('node.run({') === true;
+}
+
+export function hasOwnClient(submission: Submission): boolean {
+  const file = adapterFile(submission);
+  return file !== undefined && runsOwnClient(orElse(() => readFileSync(file, 'utf8'), ''));
+}

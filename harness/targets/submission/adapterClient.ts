@@ -1,9 +1,9 @@
 /** Wraps an adapter as a client, and builds the node objects that are passed to it. */
 import { fieldsOf, type Json } from '../../base/json.ts';
 import { UserClient } from '../../client/userClient.ts';
-import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
+import type { Adapter, AdapterNode, ClientCommand } from '../../contract/adapter.ts';
 import { NotApplied } from '../../contract/definiteErrors.ts';
-import type { GrpcService } from '../../runtime/process/nodeClient.ts';
+import type { Endpoint, GrpcService } from '../../runtime/process/nodeClient.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 import { accepts } from '../../runtime/process/readiness.ts';
 import { guardedClient } from '../custom/guard.ts';
@@ -16,17 +16,20 @@ const callTimeoutMs = 35_000;
 /** A process, and its working directory. */
 type Placed = readonly [place: NodePlace, folder: string];
 
+export type RunClient = (command: ClientCommand, node: Endpoint, folder: string) => Promise<string>;
+
 /** `count` is the number of nodes. The processes after them are proxies. */
 export function adapterNodes(
   places: readonly Placed[],
   count: number,
   grpc: GrpcService | undefined,
+  run: RunClient = () => Promise.reject(new NotApplied('run() needs real processes')),
 ): readonly AdapterNode[] {
   // The lists are inherited, so that a node can still be printed as JSON.
   const cluster = { nodes: [] as AdapterNode[], proxies: [] as AdapterNode[] };
   for (const placed of places)
     (placed[0].number <= count ? cluster.nodes : cluster.proxies).push(
-      Object.assign(Object.create(cluster) as typeof cluster, ownFields(placed, grpc)),
+      Object.assign(Object.create(cluster) as typeof cluster, ownFields(placed, grpc, run)),
     );
   return [...cluster.nodes, ...cluster.proxies];
 }
@@ -34,6 +37,7 @@ export function adapterNodes(
 function ownFields(
   [place, folder]: Placed,
   grpc: GrpcService | undefined,
+  run: RunClient,
 ): Omit<AdapterNode, 'nodes' | 'proxies'> {
   const { node: name, number, host, port, dataDirectory } = place;
   async function call<Response>(path: string, body: Json = {}): Promise<Response> {
@@ -56,6 +60,7 @@ function ownFields(
     folder,
     dataDir: dataDirectory,
     call,
+    run: (command) => run(command, { host, port }, folder),
     peerUrl: (other) =>
       place.peers.find((peer) => peer.number === other.number)?.url ?? `http://${host}:${port}`,
   };

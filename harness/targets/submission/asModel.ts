@@ -100,6 +100,7 @@ export function modelOf(manifest: Manifest, base: System): System {
     options: generalOptions(base).map((spec) => withDefault(spec, given[spec.name])),
     bugs: [],
     concurrencyDefault: manifest.random?.concurrency,
+    rateDefault: manifest.random?.rate,
     deduplicates: manifest.deduplicates === true,
     toleratesDuplicateDatagrams: manifest.duplicates === true,
     claim: (options) =>

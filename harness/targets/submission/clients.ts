@@ -1,4 +1,5 @@
 /** Creates the clients of a running submission, and waits until its cluster can serve them. */
+import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../base/ids.ts';
@@ -11,11 +12,14 @@ import type { WireRequest } from '../../contract/wire.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import { headerTimeoutMs } from '../../runtime/process/links/linkConnection.ts';
 import type { Endpoint, GrpcService, NodeClient } from '../../runtime/process/nodeClient.ts';
+import type { Sandbox } from '../../runtime/process/nodeIsolation.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { readProto } from '../../wire/protoFile.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
-import { adapterClient, adapterNodes, type AdapterClient } from './adapterClient.ts';
+import { adapterClient, adapterNodes, type AdapterClient, type RunClient } from './adapterClient.ts';
 import { proxiesOf } from './asModel.ts';
+import { packagesFor } from './build.ts';
+import { runClientCommand } from './clientCommand.ts';
 import { awaitFirstLeader } from './firstLeader.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
 import { workingCopyOf } from './installation.ts';
@@ -33,6 +37,8 @@ export interface ClientSettings {
   readonly options: OptionValues;
   readonly profile: ApiProfile;
   readonly hasLeader: boolean;
+  /** That of the nodes. */
+  readonly sandbox: Sandbox | undefined;
   /** The run folder. */
   readonly folder: string;
 }
@@ -128,10 +134,32 @@ async function connectAdapter(
     cluster.nodes.map((node) => [cluster.place(node), resolve(workingCopyOf(manifest, folder, node))]),
     cluster.nodes.length - proxiesOf(manifest),
     grpc,
+    clientRunner(settings),
   );
   const client = adapterClient(adapter, all);
   client.onClose = () => grpc?.client.close();
   return { client, nodes: all.filter(({ name }) => entrances.includes(name as NodeId)) };
+}
+
+/** A client outlives the timeout of its operation by this much. Left alone, those that hang would pile up. */
+const clientGraceMs = 5000;
+
+function clientRunner({ submission, sandbox }: ClientSettings): RunClient {
+  const env = {
+    ...packagesFor(sandbox === undefined ? 'node' : 'sandboxed node'),
+    PATH: process.env['PATH'] ?? '',
+    HOME: sandbox === undefined ? homedir() : '/tmp',
+  };
+  const limitMs = (submission.manifest.timeoutMs ?? 0) + clientGraceMs;
+  return (command, node, folder) => {
+    const prefix = sandbox?.enter({
+      command: ['bash'],
+      workingDirectory: folder,
+      writable: [],
+      readable: [folder],
+    });
+    return runClientCommand(command, { node, folder, env, prefix: prefix ?? [], limitMs });
+  };
 }
 
 /** Undefined if the manifest has no `proto`. The caller closes the client. */

@@ -19,7 +19,7 @@ import { mayHaveLinkFaults } from '../deployment/linkFaults.ts';
 import { asProgramError, startDeployment } from '../deployment/start.ts';
 import { optionName } from '../modelOptions.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
-import { adapterProfile, loadAdapter, replyPatternsOf } from './adapter.ts';
+import { adapterProfile, hasOwnClient, loadAdapter, replyPatternsOf } from './adapter.ts';
 import { isPartitionable, modelOf, offeredBy, accessOf, profileOf, submissionWarnings } from './asModel.ts';
 import { awaitCluster, connectTo, grpcServiceOf, type ClientSettings } from './clients.ts';
 import { submissionDeployment } from './deployment.ts';
@@ -174,13 +174,17 @@ async function start(
   if (manifest.client !== undefined && adapter === undefined)
     throw new UsageError(message('adapter-unsupported', { name: manifest.name }));
   const { nodes, options } = config;
-  const deployment = submissionDeployment(manifest, nodes, options);
+  const deployment = {
+    ...submissionDeployment(manifest, nodes, options),
+    hasOwnClient: hasOwnClient(submission),
+  };
   const installation = installationOf(submission, context, config.sandbox);
   const running = await startDeployment(deployment, config, context, installation);
   const cluster = running.processes;
   const isFunction = functionNamed(config.test) !== undefined;
   const clients = {
     ...{ submission, adapter, cluster, options, folder },
+    sandbox: installation.sandbox,
     entrances: nodesIn(deployment, deployment.clientRole),
     profile,
     // A function begins as soon as the nodes listen, as it does in virtual time.

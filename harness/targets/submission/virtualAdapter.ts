@@ -2,7 +2,8 @@
 import { UserClient } from '../../client/userClient.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { messageOf } from '../../contract/exit.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { Submission } from '../../contract/submission.ts';
 import { VirtualGrpcClient } from '../../guests/grpc/grpcClient.ts';
 import type { LibraryGuest } from '../../guests/javascript/libraryGuest.ts';
@@ -15,6 +16,7 @@ import { protoMethods } from '../../wire/grpcMethods.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
 import { placesOf, timersOf } from '../deployment/virtual.ts';
+import { hasOwnClient } from './adapter.ts';
 import { adapterNodes } from './adapterClient.ts';
 import { submissionDeployment } from './deployment.ts';
 import { adapterFile, protoFolder } from './trust.ts';
@@ -26,6 +28,8 @@ export function virtualAdapter(submission: Submission): Pick<VirtualProgram, 'lo
   const { proto } = submission.manifest;
   return {
     async loadClient() {
+      if (hasOwnClient(submission))
+        throw new UsageError(message('init.not-simulated', { what: message('init.own-client') }));
       const { loadLibrary } = await import('../../guests/javascript/libraryGuest.ts');
       const create = await loadLibrary(file);
       const methods = proto === undefined ? undefined : protoMethods(protoFolder(submission), proto);

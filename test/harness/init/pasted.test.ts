@@ -78,6 +78,24 @@ const chainNode = `
     socket.end(verb !== 'GET' || next ? 'ELSEWHERE\\n' : table.has(key) ? 'VALUE ' + table.get(key) + '\\n' : 'NONE\\n');
   })).listen(7000);`;
 
+/** A request has the key and the value, as integers of four bytes. Zero reads, or is the value of a missing key. */
+const binaryNode = `
+  const table = new Map();
+  require('node:net').createServer((socket) => socket.on('error', () => {}).on('data', (request) => {
+    if (request.length !== 8) return socket.end();
+    if (request.readInt32BE(4) !== 0) table.set(request.readInt32BE(), request.subarray(4));
+    socket.end(table.get(request.readInt32BE()) ?? Buffer.alloc(4));
+  })).listen(7001, '127.0.0.1');`;
+
+const menuClient = `
+  const [choice, key, value = 0] = require('node:fs').readFileSync(0, 'utf8').trim().split('\\n');
+  const request = Buffer.alloc(8);
+  request.writeInt32BE(Number(key));
+  request.writeInt32BE(Number(value), 4);
+  require('node:net').connect(7001, '127.0.0.1').on('data', (reply) => {
+    console.log(new Date().toISOString(), choice === 'w' ? 'stored' : String(reply.readInt32BE() || 'not found'));
+  }).write(request);`;
+
 const client = `require('node:net').connect(7001, '127.0.0.1').resume().write(process.argv.slice(2).join(' ') + '\\n')`;
 
 const lineAdapter = tcpTemplate('en').replaceAll(/ {6}\/\/ (?=[a-z])|throw unfinished.*;/g, '');
@@ -159,6 +177,31 @@ describe('ordeal init with pasted commands', function () {
     assert.equal(code, 0, stderr);
     assert.match(stderr, /no cas or other operation: .*CAS a 1 2/);
     assert.deepEqual([manifest().client, manifest().api], ['adapter.mjs', { writes: 'leader' }]);
+  });
+
+  it('runs a client with a menu, numbered keys and a binary protocol, also in the sandbox', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    write('node.cjs', binaryNode);
+    write('client.cjs', menuClient);
+    const use = each(
+      '--client',
+      "printf 'w\\n4711\\n93\\n' | node client.cjs",
+      "printf 'r\\n4711\\n' | node client.cjs",
+    );
+    const { code, stdout, stderr } = await runCommand([
+      'init',
+      folder(),
+      '--in-memory',
+      '--start',
+      'node node.cjs',
+      ...use,
+    ]);
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /runs start it for every operation[^]*sim does not support/);
+    assert(manifest().random!.rate! <= 50);
+    const flags = ['--manifest', file(), '--test', 'write-and-read', '--out', join(folder(), 'runs')];
+    const run = await runCommand(['jepsen', folder(), '--sandbox', ...flags]);
+    assert.equal(run.code, 0, run.stdout + run.stderr);
   });
 
   const pair = [

@@ -6,7 +6,7 @@ import { createServer, type AddressInfo, type Server } from 'node:net';
 import { join } from 'node:path';
 import type { Conversation, Listener } from '../../../harness/contract/demonstration.ts';
 import type { Replay } from '../../../harness/contract/replay.ts';
-import { adapterText, isUsable } from '../../../harness/init/replay/adapterText.ts';
+import { adapterText } from '../../../harness/init/replay/adapterText.ts';
 import { learnReplay } from '../../../harness/init/replay/learn.ts';
 import { hasShape, isGeneralError, literal, shapesOf } from '../../../harness/init/replay/shapes.ts';
 import { quoted } from '../../../harness/init/replay/transports.ts';
@@ -24,14 +24,9 @@ interface Protocol {
   readonly refused: string;
 }
 
-const sized = (bytes: string): string => `\0\0\0${String.fromCharCode(bytes.length)}${bytes}`;
 const bulk = (word: string): string => `$${word.length}\r\n${word}\r\n`;
 const response = (status: number, body: string): string =>
   `HTTP/1.1 ${status} X\r\nConnection: close\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
-
-const struct = (...fields: readonly string[]): string => fields.map((one) => one.padEnd(24, '\0')).join('');
-const fieldsAt = (request: string, start: number): readonly (string | undefined)[] =>
-  [start, start + 24].map((at) => request.slice(at, at + 24).replaceAll(/^[\0 ]+|[\0 ]+$/g, '') || undefined);
 
 const lines: Protocol = {
   greeting: 'Welcome */ `${x}`\n> ',
@@ -72,68 +67,16 @@ const protocols: Readonly<Record<string, Protocol>> = {
     missing: '$-1\r\n',
     refused: '-MOVED 0 127.0.0.1:7001\r\n',
   },
-  'JSON with a length and a request id': {
-    encode: (key, value) => sized(JSON.stringify({ key, value, id: randomUUID() })),
+  'JSON with a request id': {
+    encode: (key, value) => `${JSON.stringify({ key, value, id: randomUUID() })}\n`,
     decode(request) {
-      const { key, value } = JSON.parse(request.slice(4, 4 + request.charCodeAt(3))) as Record<
-        string,
-        string
-      >;
+      const { key, value } = JSON.parse(request) as Record<string, string>;
       return [key, value];
     },
-    written: (index) => sized(`{"code":0,"index":${index}}`),
-    found: (value) => sized(`{"code":0,"value":"${value}"}`),
-    missing: sized('{"code":0,"value":null}'),
-    refused: sized('{"code":1,"index":0}'),
-  },
-  'binary frames': {
-    encode: (key, value) =>
-      sized(value === undefined ? `\x02${sized(key)}` : `\x01${sized(key)}${sized(value)}`),
-    decode(request) {
-      const end = 9 + request.charCodeAt(8);
-      return [
-        request.slice(9, end),
-        request.slice(end + 4, end + 4 + request.charCodeAt(end + 3)) || undefined,
-      ];
-    },
-    written: (index) => `\0\0\0\0${String.fromCharCode(index >> 8, index % 256)}`,
-    found: (value) => `\0${sized(value)}`,
-    missing: '\x01',
-    refused: '\x02\0\0\0\0\0',
-  },
-  'a struct with a large, empty field': {
-    encode: (key, value) =>
-      `${value === undefined ? '\x02' : '\x01'}\0\0\0${struct(key, value ?? '')}`.padEnd(5000, '\0'),
-    decode: (request) => fieldsAt(request, 4),
-    written: (_, value) => `\0\0\0\0${struct(value)}`.padEnd(5000, '\0'),
-    found: (value) => `\0\0\0\0${struct(value)}`.padEnd(5000, '\0'),
-    missing: '\x01'.padEnd(5000, '\0'),
-    refused: '\x02'.padEnd(5000, '\0'),
-  },
-  'fields with NULs before them': {
-    encode: (key, value) =>
-      `${value ? 'W' : 'R'}${key.padStart(24, '\0')}${(value ?? '').padStart(24, '\0')}`,
-    decode: (request) => fieldsAt(request, 1),
-    written: () => struct('OK'),
-    found: (value) => value.padStart(24, '\0'),
-    missing: struct(''),
-    refused: struct('NO'),
-  },
-  'columns with spaces on either side': {
-    encode: (key, value) => `${value ? 'SET' : 'GET'} ${key.padEnd(24)}${(value ?? '').padStart(24)}\n`,
-    decode: (request) => fieldsAt(request, 4),
-    written: (index) => `OK ${String(index).padStart(8)}\n`,
-    found: (value) => `VALUE${value.padStart(24)}\n`,
-    missing: `NONE${''.padStart(25)}\n`,
-    refused: 'FOLLOWER\n',
-  },
-  'text in messages of one size': {
-    encode: (key, value) => lines.encode(key, value).padEnd(64, '\0'),
-    decode: (request) => lines.decode(request.slice(0, request.indexOf('\0'))),
-    written: (index) => `OK ${index};`.padEnd(64, '\0'),
-    found: (value) => `value=${value};`.padEnd(64, '\0'),
-    missing: 'none;'.padEnd(64, '\0'),
-    refused: 'follower;'.padEnd(64, '\0'),
+    written: (index) => `{"code":0,"index":${index}}`,
+    found: (value) => `{"code":0,"value":"${value}"}`,
+    missing: '{"code":0,"value":null}',
+    refused: '{"code":1,"index":0}',
   },
   'HTTP with a header, and a value inside text': {
     encode: (key, value) =>
@@ -194,7 +137,8 @@ describe('an adapter from recorded bytes', function () {
       commands,
       takes: [take(commands), take(commands)],
       servers: listeners.map((listener) => [listener]),
-      record: (others: readonly string[]) => Promise.resolve(take(others)),
+      printed: '',
+      run: () => assert.fail('no value was printed'),
     };
     const replay = await learnReplay(recording, new AbortController().signal);
     return { replay, nodes: listeners.map(({ host, port }) => ({ address: host, port })) };
@@ -203,7 +147,7 @@ describe('an adapter from recorded bytes', function () {
   for (const [name, protocol] of Object.entries(protocols))
     it(`speaks ${name}`, async () => {
       const { replay, nodes } = await learn(protocol);
-      assert(replay !== undefined && isUsable(replay));
+      assert(replay !== undefined);
       const file = join(folder(), 'adapter.mjs');
       writeFileSync(file, adapterText(replay, []));
       const { read, write } = ((await importUserModule(file)) as { operations: Operations }).operations;
@@ -255,13 +199,6 @@ describe('an adapter from recorded bytes', function () {
       const shapes = shapesOf(seen.map(sample));
       assert(hasShape(shapes, sample(accepted)) && !hasShape(shapes, sample(rejected)), shapes.join());
     }
-  });
-
-  it('takes no part of a padded reply for the whole', () => {
-    const sample = (value: string) => ({ key: 'pear', value, reply: value.padStart(24) });
-    const shapes = shapesOf(['841', '8413', '84130'].map(sample));
-    assert(hasShape(shapes, sample('7')));
-    assert(!hasShape(shapes, { ...sample('7'), reply: sample('75').reply.slice(0, -1) }));
   });
 
   it('is not written for requests with a checksum', async () => {

@@ -158,6 +158,12 @@ export const initMessages = {
     en: ({ file }) => `wrote ${file}, which repeats the requests of your commands`,
     es: ({ file }) => `se creó ${file}, que repite las solicitudes de tus comandos`,
   }),
+  'init.runs-client': entry<Texts<'rate'>>({
+    en: ({ rate }) =>
+      `the bytes of your client cannot be repeated, so runs start it for every operation, ${rate} times a second`,
+    es: ({ rate }) =>
+      `los bytes de tu cliente no se pueden repetir, así que se ejecuta en cada operación, ${rate} veces por segundo`,
+  }),
   'init.paced': entry<Texts<'seconds'>>({
     en: ({ seconds }) =>
       `"startPauseSeconds" is ${seconds}: the nodes start one at a time, as they do by hand`,
@@ -343,6 +349,10 @@ export const initMessages = {
   'init.not-simulated': entry<Texts<'what'>>({
     en: ({ what }) => `test it with jepsen or grade: sim does not support ${what}`,
     es: ({ what }) => `pruébalo con jepsen o grade: sim no admite ${what}`,
+  }),
+  'init.own-client': entry({
+    en: () => "an adapter that runs the program's own client",
+    es: () => 'un adaptador que ejecuta el cliente del propio programa',
   }),
   'init.gunicorn': entry({
     en: () => 'gunicorn, which forks',

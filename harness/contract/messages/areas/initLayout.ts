@@ -208,9 +208,9 @@ export const initLayoutMessages = {
   }),
   'demo.other-protocol': entry({
     en: () =>
-      'the client speaks neither HTTP nor gRPC, and its requests did not work with other keys and values. It sent:',
+      'the client speaks neither HTTP nor gRPC, and neither its requests nor its commands worked with other keys and values. It sent:',
     es: () =>
-      'el cliente no habla HTTP ni gRPC, y sus solicitudes no funcionaron con otras claves y valores. Envió:',
+      'el cliente no habla HTTP ni gRPC, y ni sus solicitudes ni sus comandos funcionaron con otras claves y valores. Envió:',
   }),
   'demo.failed': entry<Texts<'why'>>({
     en: ({ why }) => `${why}, so nothing was written:`,

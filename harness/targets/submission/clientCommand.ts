@@ -1,0 +1,134 @@
+/**
+ * Runs a program's own client for one operation of an adapter. The client dials the addresses that it always does. Each leads
+ * to the node of the operation, so that the history names the node that responded, whichever servers the client tries.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { connect, createServer, type Socket } from 'node:net';
+import { orElse } from '../../base/orElse.ts';
+import type { ClientCommand } from '../../contract/adapter.ts';
+import { NotApplied } from '../../contract/definiteErrors.ts';
+import { messageOf } from '../../contract/exit.ts';
+import { allProcesses, socketInodes, stateOf, tcpSockets } from '../../runtime/platform.ts';
+import type { Endpoint } from '../../runtime/process/nodeClient.ts';
+
+export interface CommandSetting {
+  readonly node: Endpoint;
+  readonly folder: string;
+  readonly env: Readonly<Record<string, string>>;
+  /** Enters the sandbox, if there is one. */
+  readonly prefix: readonly string[];
+  readonly limitMs: number;
+}
+
+/** One run of the client. */
+interface Invocation extends Pick<CommandSetting, 'node'>, Pick<ClientCommand, 'once'> {
+  readonly sockets: Socket[];
+  isSent: boolean;
+  isAnswered: boolean;
+  isRepeated: boolean;
+}
+
+const outputMax = 65_536;
+/** By the id of the shell. A process has the listeners only once, so all its clients share these. */
+const invocations = new Map<number, Invocation>();
+const listeners = new Map<string, Promise<unknown>>();
+
+/** The exit code and the output, without the dates, times and durations that differ in every run. */
+export function replyOf(code: number, output: string): string {
+  const times =
+    /\b\d{4}[/-]\d\d[/-]\d\d(T|\b)|\d\d:\d\d:\d\d([.,]\d+)?|\b\d+(\.\d+)? ?(ns|us|\xc2\xb5s|ms|s)\b/g;
+  return `exit ${code}\n${output.replaceAll(times, 'TIME')}`;
+}
+
+/** Throws NotApplied if the client was not started, and an ordinary error if the outcome is unknown. */
+export async function runClientCommand(call: ClientCommand, setting: CommandSetting): Promise<string> {
+  const { node, folder, env, prefix, limitMs } = setting;
+  await Promise.all(call.addresses.map(listenAt)).catch((error: unknown) => {
+    throw new NotApplied(`an address of the client is taken; use --network netns: ${messageOf(error)}`);
+  });
+  const [program, ...args] = [...prefix, 'bash', '-c', `exec 2>&1\n${call.command}`];
+  const child = spawn(program, args, {
+    cwd: folder,
+    env,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+  await once(child, 'spawn');
+  const invocation: Invocation = {
+    node,
+    once: call.once,
+    sockets: [],
+    isSent: false,
+    isAnswered: false,
+    isRepeated: false,
+  };
+  invocations.set(child.pid!, invocation);
+  const kill = (): void => {
+    orElse(() => process.kill(-child.pid!, 'SIGKILL'), false);
+    child.stdout.destroy();
+  };
+  const timer = setTimeout(kill, limitMs);
+  let output = '';
+  child.stdout.on('data', (chunk: Buffer) => {
+    output += chunk.toString('latin1');
+    if (output.length > outputMax) kill();
+  });
+  const [code] = (await once(child, 'close')) as [number | null];
+  clearTimeout(timer);
+  kill();
+  invocations.delete(child.pid!);
+  for (const socket of invocation.sockets) socket.destroy();
+  if (code === null || output.length > outputMax) throw new Error('the client did not finish');
+  if (invocation.isRepeated) throw new Error('the client tried to repeat its request');
+  // Many clients print the same for a node that is down as for a success or a missing key.
+  if (!invocation.isAnswered)
+    throw new Error(
+      `the node did not respond to the client, which printed ${JSON.stringify(output.slice(-200))}`,
+    );
+  return replyOf(code, output);
+}
+
+function listenAt(address: string): Promise<unknown> {
+  const [host, port] = address.split(':');
+  if (!listeners.has(address)) {
+    const server = createServer({ allowHalfOpen: true }, relay).listen(Number(port), host).unref();
+    listeners.set(address, once(server, 'listening'));
+  }
+  return listeners.get(address)!;
+}
+
+/** Lets a write through only once. A second copy could take effect after another client's write. */
+function relay(caller: Socket): void {
+  const invocation = invocationOf(caller);
+  if (invocation === undefined) return void caller.destroy();
+  const { node, once: mark, sockets } = invocation;
+  const server = connect({ ...node, allowHalfOpen: true });
+  let carriesRequest = false;
+  sockets.push(caller, server);
+  caller.on('error', () => server.destroy()).on('end', () => server.end());
+  server.on('error', () => caller.destroy()).pipe(caller);
+  server.on('data', () => (invocation.isAnswered ||= carriesRequest));
+  caller.on('data', (chunk: Buffer) => {
+    const isRequest = typeof mark === 'string' ? chunk.includes(mark) : !carriesRequest;
+    invocation.isRepeated ||= isRequest && invocation.isSent && mark !== undefined;
+    if (invocation.isRepeated) return void caller.destroy();
+    invocation.isSent ||= isRequest;
+    carriesRequest ||= isRequest;
+    if (!server.write(chunk)) caller.pause();
+  });
+  server.on('drain', () => caller.resume());
+}
+
+/** Undefined if the caller is no client, or has ended already. */
+function invocationOf({ remotePort }: Socket): Invocation | undefined {
+  const inodes = (tcpSockets() ?? []).filter(({ port }) => port === remotePort).map(({ inode }) => inode);
+  const rootOf = (id: number): number | undefined =>
+    id <= 1 ? undefined : invocations.has(id) ? id : rootOf(stateOf(id)?.parent ?? 0);
+  for (const { id } of allProcesses()) {
+    const root = rootOf(id);
+    if (root !== undefined && socketInodes(id).some((inode) => inodes.includes(inode)))
+      return invocations.get(root);
+  }
+  return undefined;
+}
