@@ -4,10 +4,6 @@
 export type Part =
   | { readonly kind: 'bytes'; readonly bytes: string }
   | { readonly kind: 'key' | 'value' }
-  /** The first digits of the time since the Unix epoch. */
-  | { readonly kind: 'time'; readonly digits: number }
-  /** A random identifier. */
-  | { readonly kind: 'id'; readonly example: string }
   /** In decimal digits. */
   | { readonly kind: 'length'; readonly of: keyof Entry };
 

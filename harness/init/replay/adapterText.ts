@@ -21,13 +21,6 @@ function keyOf(name) {
   return String(1e8 + (createHash('sha256').update(String(name)).digest().readUInt32BE() % 9e8));
 }`;
 
-const newId = String.raw`// The example with a count in its last characters. A repeated id could make a correct program drop a write.
-let count = Math.floor(1e6 * Math.random());
-function newId(example) {
-  const digits = [...String(++count).padStart(7, '0')];
-  return [...example].reverse().map((each) => (each === '-' ? each : (digits.pop() ?? each))).reverse().join('');
-}`;
-
 const matching = String.raw`// How the protocol quotes other characters is not known.
 function word(field) {
   if (!/^[\w.:-]+$/.test(field)) throw new NotApplied('this adapter cannot send ' + JSON.stringify(field));
@@ -162,13 +155,11 @@ function protocolOf(replay: Replay): readonly string[] {
   );
   const once = client === undefined ? [] : [client.showsKey ? 'once: key' : 'once: true'];
   const mayFollow = missing.some((one) => found.some(({ reply }) => reply.startsWith(one.reply)));
-  const parts = [...write.request, ...read.request];
   return [
     `const requests = {\n  write: (key, value) => ${callText(write, once)},\n  read: (key) => ${callText(read)},\n};`,
     `// Only "written" acknowledges a write. After any other reply, its outcome is unknown.\nconst replies = {\n${replies.join('')}};`,
     `// Whether the reply for a missing key is also the start of a reply with a value.\nconst valueMayFollow = ${mayFollow};`,
     hasNumberedKeys ? numberedKeys : 'const keyOf = String;',
-    ...(parts.some(({ kind }) => kind === 'id') ? [newId] : []),
   ];
 }
 
@@ -187,7 +178,5 @@ function callText({ opening, request, halfCloses }: Call, further: readonly stri
 function partText(part: Part): string {
   const variable = (name: string): string => (name === 'key' ? 'key' : 'value');
   if (part.kind === 'bytes') return quoted(part.bytes);
-  if (part.kind === 'id') return `newId(${quoted(part.example)})`;
-  if (part.kind === 'time') return `(Date.now() + '000000').slice(0, ${Number(part.digits)})`;
   return part.kind === 'length' ? `String(${variable(part.of)}.length)` : variable(part.kind);
 }

@@ -6,7 +6,7 @@ import { http2Preface } from '../protocol.ts';
 import { commandCalls } from './commands.ts';
 import { exchange, type Exchange } from './exchange.ts';
 import { hasShape, printsMissing, reportsFailure, shapesOf } from './shapes.ts';
-import { bytesOf, callsOf, entriesIn, pairIn, withSpacedLengths } from './templates.ts';
+import { bytesOf, callsOf, entriesIn, pairIn } from './templates.ts';
 
 export interface Recording {
   readonly commands: readonly string[];
@@ -44,11 +44,10 @@ async function learnBytes(
     const calls = callsOf({ ...entry, conversations: takes[0]! }, { ...entry, conversations });
     if (pair === undefined || calls === undefined || signal.aborted) continue;
     const nodes = counterpartsOf(pair.write.conversation, servers);
-    for (const guess of [calls, withSpacedLengths(calls, entry)]) {
-      const replay =
-        guess && (await sampler.sample(guess, entry, { nodes, reader: pair.read.conversation, exchange }));
-      if (replay !== undefined) return isUsable(replay) ? replay : undefined;
-    }
+    const replay = await sampler.sample(calls, entry, { nodes, reader: pair.read.conversation, exchange });
+    if (replay === undefined) continue;
+    const distinct = replay.refused.filter(({ reply }) => replay.written.every((one) => one.reply !== reply));
+    return isUsable(replay, distinct) ? replay : undefined;
   }
   return undefined;
 }
@@ -73,21 +72,18 @@ async function learnCommands(
     const replay = signal.aborted ? undefined : await sampler.sample(calls, entry, way);
     if (replay === undefined) continue;
     // A client may print the same whatever the server says.
-    if (replay.refused.some((sample) => hasShape(shapesOf(replay.written), sample))) return undefined;
+    if (!isUsable(replay, replay.refused)) return undefined;
     const addresses = servers.flat().map(({ host, port }) => `${host}:${port}`);
     const client = { addresses, showsKey: entry.key.length > 2 && sent.includes(entry.key) };
-    return isUsable(replay)
-      ? { ...replay, missing: replay.missing.filter(printsMissing), client }
-      : undefined;
+    return { ...replay, missing: replay.missing.filter(printsMissing), client };
   }
   return undefined;
 }
 
 /** Whether its replies tell a write that was done from one that was not. */
-function isUsable({ written, refused }: Replay): boolean {
+function isUsable({ written }: Replay, refused: readonly Sample[]): boolean {
   const shapes = shapesOf(written);
-  const distinct = refused.filter(({ reply }) => written.every((sample) => sample.reply !== reply));
-  return shapes.length > 0 && !distinct.some((sample) => hasShape(shapes, sample));
+  return shapes.length > 0 && !refused.some((sample) => hasShape(shapes, sample));
 }
 
 /** The entrance, and the same port of each other server. The client may have reached a follower. */

@@ -1,5 +1,4 @@
-/** Finds the key, the value, lengths and identifiers in a client's recorded requests. */
-import { randomInt } from 'node:crypto';
+/** Finds the key, the value and their lengths in a client's recorded requests. */
 import type { Conversation } from '../../contract/demonstration.ts';
 import type { Call, Calls, Entry, Part, Turn } from '../../contract/replay.ts';
 
@@ -13,6 +12,7 @@ interface Request extends Turn {
   readonly conversation: Conversation;
 }
 
+const wordPattern = /\w+(?:[.-]\w+)*/g;
 const requestsMax = 20;
 const requestBytesMax = 2000;
 /** Outside Latin-1, so no recorded byte equals them. */
@@ -60,11 +60,7 @@ function requestsIn(conversations: readonly Conversation[]): readonly Request[] 
 }
 
 export function wordsIn(text: string): readonly string[] {
-  return [...new Set(text.match(/\w+(?:[.-]\w+)*/g))];
-}
-
-function replaceWord(text: string, word: string, replacement: string): string {
-  return text.replaceAll(/\w+(?:[.-]\w+)*/g, (each) => (each === word ? replacement : each));
+  return [...new Set(text.match(wordPattern))];
 }
 
 /** In binary data, the byte beside a word may happen to be a letter. A short word may occur anywhere by chance. */
@@ -130,38 +126,31 @@ export function pairIn({ conversations, key, value }: Take): Record<keyof Calls,
   return at < 0 || read === undefined ? undefined : { write: requests[at]!, read };
 }
 
-/** Undefined if the takes are not text, have a fixed time, or differ in a way that cannot be reproduced. */
+/** Undefined if the takes are not text, have a fixed time, or differ, as in an id that only the client can make. */
 export function callsOf(one: Take, other: Take): Calls | undefined {
   const [first, second] = [pairIn(one), pairIn(other)];
   if (first === undefined || second === undefined) return undefined;
   const [write, read] = (['write', 'read'] as const).map((kind): Call | undefined => {
     const { sent, before, conversation } = second[kind];
     if (!isHttp(sent) && !isText(conversation.sent + conversation.received)) return undefined;
-    const request = partsOf([first[kind].sent, one], [sent, other]);
-    if (request?.some((part) => part.kind === 'bytes' && fixedTime.test(part.bytes))) return undefined;
+    if (sent !== first[kind].sent || fixedTime.test(withMarks(sent, other))) return undefined;
     const opening = before.filter((turn) => !has(turn.sent, other.key));
-    return request && { opening, request, halfCloses: conversation.halfCloses === true };
+    return { opening, request: partsOf(sent, other), halfCloses: conversation.halfCloses === true };
   });
   return write && read && { write, read };
 }
 
-function tokensOf(bytes: string, { key, value }: Entry): readonly string[] {
-  const marked = replaceWord(replaceWord(bytes, key, marks.key), value, marks.value);
-  return marked.match(/[\da-f][\da-f-]{7,}|\d+|[^]/g) ?? [];
+function withMarks(bytes: string, { key, value }: Entry): string {
+  return bytes.replaceAll(wordPattern, (word) =>
+    word === key ? marks.key : word === value ? marks.value : word,
+  );
 }
 
-type Sent = readonly [bytes: string, entry: Entry];
-
-function partsOf(one: Sent, other: Sent): readonly Part[] | undefined {
-  const [tokens, twins] = [tokensOf(...one), tokensOf(...other)];
-  if (tokens.length !== twins.length) return undefined;
+function partsOf(bytes: string, entry: Entry): readonly Part[] {
+  const tokens = withMarks(bytes, entry).match(/\d+|[^]/g) ?? [];
   const parts: Part[] = [];
   for (const [at, token] of tokens.entries()) {
-    const part =
-      token === twins[at]
-        ? constantPart(token, tokens.slice(at + 1, at + 4).join(''), one[1])
-        : generatedPart(token);
-    if (part === undefined) return undefined;
+    const part = partOf(token, tokens.slice(at + 1, at + 4).join(''), entry);
     const last = parts.at(-1);
     if (part.kind !== 'bytes' || last?.kind !== 'bytes') parts.push(part);
     else parts[parts.length - 1] = { kind: 'bytes', bytes: last.bytes + part.bytes };
@@ -169,7 +158,7 @@ function partsOf(one: Sent, other: Sent): readonly Part[] | undefined {
   return parts;
 }
 
-function constantPart(token: string, following: string, entry: Entry): Part {
+function partOf(token: string, following: string, entry: Entry): Part {
   for (const kind of ['key', 'value'] as const) {
     if (token === marks[kind]) return { kind };
     // RESP, memcached and netstrings put a length right before its field.
@@ -179,40 +168,9 @@ function constantPart(token: string, following: string, entry: Entry): Part {
   return { kind: 'bytes', bytes: token };
 }
 
-/**
- * Reads each number that stands before a field of that size as its length, as in `SET 4 pear 5 green`. It may also be a setting
- * that fits by chance. Undefined if there is none.
- */
-export function withSpacedLengths(calls: Calls, entry: Entry): Calls | undefined {
-  const split = (part: Part, at: number, parts: readonly Part[]): readonly Part[] => {
-    const field = parts[at + 1]?.kind;
-    if (part.kind !== 'bytes' || (field !== 'key' && field !== 'value')) return [part];
-    const length = new RegExp(`(?<!\\d)${entry[field].length}\\W$`).exec(part.bytes);
-    if (length === null) return [part];
-    return [
-      { kind: 'bytes', bytes: part.bytes.slice(0, length.index) },
-      { kind: 'length', of: field },
-      { kind: 'bytes', bytes: part.bytes.slice(-1) },
-    ];
-  };
-  const spaced = (call: Call): Call => ({ ...call, request: call.request.flatMap(split) });
-  const write = spaced(calls.write);
-  return write.request.length === calls.write.request.length
-    ? undefined
-    : { write, read: spaced(calls.read) };
-}
-
-function generatedPart(token: string): Part | undefined {
-  const isNow = /^\d{10,19}$/.test(token) && Math.abs(Number(token.slice(0, 10)) - Date.now() / 1000) < 3600;
-  if (isNow) return { kind: 'time', digits: token.length };
-  return token.length >= 8 ? { kind: 'id', example: token } : undefined;
-}
-
 export function bytesOf(parts: readonly Part[], entry: Entry): string {
   const fill = (part: Part): string => {
     if (part.kind === 'bytes') return part.bytes;
-    if (part.kind === 'time') return `${Date.now()}000000`.slice(0, part.digits);
-    if (part.kind === 'id') return part.example.replaceAll(/(?<=\w)\w/g, () => String(randomInt(10)));
     return part.kind === 'length' ? String(entry[part.of].length) : entry[part.kind];
   };
   return parts.map(fill).join('');

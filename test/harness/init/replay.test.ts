@@ -47,12 +47,6 @@ const protocols: Readonly<Record<string, Protocol>> = {
     missing: 'OK\n',
     refused: 'FOLLOWER\n',
   },
-  'lines with a length before each word': {
-    ...lines,
-    encode: (key, value) => lines.encode(`${key.length} ${key}`, value && `${value.length} ${value}`),
-    decode: (request) =>
-      [...request.matchAll(/ (\d+) (\w+)/g)].map(([, size, word]) => word!.slice(0, Number(size))),
-  },
   RESP: {
     encode: (key, value) =>
       value === undefined
@@ -67,8 +61,8 @@ const protocols: Readonly<Record<string, Protocol>> = {
     missing: '$-1\r\n',
     refused: '-MOVED 0 127.0.0.1:7001\r\n',
   },
-  'JSON with a request id': {
-    encode: (key, value) => `${JSON.stringify({ key, value, id: randomUUID() })}\n`,
+  JSON: {
+    encode: (key, value) => `${JSON.stringify({ key, value })}\n`,
     decode(request) {
       const { key, value } = JSON.parse(request) as Record<string, string>;
       return [key, value];
@@ -204,6 +198,12 @@ describe('an adapter from recorded bytes', function () {
   it('is not written for requests with a checksum', async () => {
     const encode = (key: string, value?: string): string =>
       `\0${createHash('sha1').update(`${key}${value}`).digest().toString('latin1', 0, 4)}${lines.encode(key, value)}`;
+    assert.equal((await learn({ ...lines, encode })).replay, undefined);
+  });
+
+  it('is not written for requests with an id that the client makes', async () => {
+    const encode = (key: string, value?: string): string =>
+      lines.encode(key, value && `${value} ${randomUUID()}`);
     assert.equal((await learn({ ...lines, encode })).replay, undefined);
   });
 
