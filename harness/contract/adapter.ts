@@ -23,8 +23,9 @@ export interface AdapterNode extends NodeAddress {
    */
   call<Response = Readonly<Record<string, Json>>>(method: string, request?: Json): Promise<Response>;
   /**
-   * Runs the program's own client in this node's folder, inside the sandbox if there is one. Returns `exit CODE`, a line break
-   * and the output. Throws an ordinary error if this node did not respond to it. Only on real processes, and on Linux.
+   * Runs the program's own client in this node's folder, inside the sandbox if there is one. Returns `exit CODE [WORDS]`, a line
+   * break and the output. The words are those such as `fail` or `leader` in the node's responses. Throws an ordinary error if a request
+   * got no response. Only on real processes, and on Linux.
    */
   run(command: ClientCommand): Promise<string>;
 }
@@ -34,8 +35,10 @@ export interface ClientCommand {
   readonly command: string;
   /** Those that the client may dial, such as `127.0.0.1:7001`. They all lead to the node. */
   readonly addresses: readonly string[];
-  /** For an update: a text, such as the key, that the client may send only once. With `true`, it may send on only one connection. */
-  readonly once?: string | true | undefined;
+  /** A text, such as the key, that tells the request from whatever else the client sends. Without it, everything counts. */
+  readonly mark?: string | undefined;
+  /** Set it for an update. The client is then cut off if it repeats its request. */
+  readonly once?: boolean | undefined;
 }
 
 /**

@@ -36,14 +36,22 @@ function bearableRate(slowestMs: number): number {
 export function conclude(draft: Draft, findings: Searched): Conclusion {
   const { manifest, settings } = draft;
   if (findings.kind === 'unmapped') return withoutMapping(draft, findings);
-  const { slowestMs, losesData, forgetsSetup = false, writers, missed = [], unserved = {} } = findings;
+  const {
+    slowestMs,
+    losesData,
+    forgetsSetup = false,
+    writers,
+    readers,
+    missed = [],
+    unserved = {},
+  } = findings;
   const timeoutMs = Math.ceil((3 * slowestMs) / 1000) * 1000;
   const rate = runsOwnClient(draft.adapter) ? bearableRate(slowestMs) : undefined;
-  const claim = settings.model === undefined ? claimOf(manifest, findings) : {};
+  const claim: Partial<Manifest> = settings.model === undefined ? claimOf(manifest, findings) : {};
   const measured = takeoverFields({ ...manifest, ...claim }, findings);
   // Only a declared leader is the same node in every run. A follower that accepts a write may keep it to itself.
   const isLeaderOnly =
-    manifest.model === 'leader-follower' &&
+    (manifest.model === 'leader-follower' || (claim.model === 'leader-follower' && !readers.includes(1))) &&
     hasSeveralEntrances(manifest) &&
     writers[0] === 1 &&
     !measured.isReplaced &&

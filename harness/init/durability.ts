@@ -42,8 +42,10 @@ export async function storeSample(prober: Prober, profile: ApiProfile, earlier: 
   return {
     // A new leader applies its log once it has committed an entry of its own.
     async isReady(node) {
-      const { outcome } = await prober.write(profile, node, prober.newKey(), prober.newValue());
-      return outcome.kind === 'ok';
+      const fresh = { key: prober.newKey(), value: prober.newValue() };
+      if ((await prober.write(profile, node, fresh.key, fresh.value)).outcome.kind !== 'ok') return false;
+      // Reads that fail altogether show nothing about the data.
+      return prober.eventually(replayMs, async () => (await readersOf(prober, profile, fresh)) > 0);
     },
     isKept: async (node) => (await prober.valueAt(profile, node, key)) === value,
   };

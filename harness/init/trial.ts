@@ -65,7 +65,8 @@ export async function tryProgram(
     const { mapping, spread } = await followValue(prober, cluster, found, written, readyMs);
     // One at a time, since a node that fails a concurrent write would look like a follower.
     const writes: Probe[] = [];
-    for (const node of prober.entrances)
+    // A node that serves no reads is the head of a chain, and a write at another would skip it.
+    for (const node of mapping.reader === mapping.node ? prober.entrances : [mapping.node])
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
     const unserved = isAdapted ? {} : await search.unserved(mapping);
     const mayCut = cuts && spread.behind.length === 0;

@@ -33,7 +33,6 @@ export function clusterOf(
   dialled: readonly number[],
 ): Cluster {
   const { servers, notes } = serversAmong(project, services, dialled);
-  const stem = ({ name }: Service): string => name.replace(/[-_]?(\d+|\b[a-z])$|_[a-z]$/, '');
   const isFront = (server: Server): boolean =>
     front.test(server.name) &&
     servers.filter((other) => stem(other) === stem(server)).length * 2 <= servers.length;
@@ -84,6 +83,9 @@ export function clusterOf(
   };
 }
 
+/** The name that copies of a service share. */
+const stem = ({ name }: Service): string => name.replace(/[-_]?(\d+|\b[a-z])$|_[a-z]$/, '');
+
 function serversAmong(
   project: Project,
   services: readonly Service[],
@@ -98,11 +100,13 @@ function serversAmong(
   const isUsed = (service: Service): boolean =>
     built.some((other) => !bystander.test(other.name) && needs(other, service));
   // The port for clients has the same place in the list of each service.
-  const place = Math.max(
-    ...built.map(({ published }) => published.findIndex(({ outer = 0 }) => dialled.includes(outer))),
+  const places = built.map(({ published }) =>
+    published.findIndex(({ outer = 0 }) => dialled.includes(outer)),
   );
+  const place = Math.max(...places);
+  const entered = built.filter((_, at) => places[at]! >= 0).map(stem);
   const servers = built
-    .filter((service) => !bystander.test(service.name) || isUsed(service))
+    .filter((service) => !bystander.test(service.name) || isUsed(service) || entered.includes(stem(service)))
     .map((service): Server => {
       const sources = service.contexts.flatMap(sourcesOf);
       const configs = configsOf(project, service, sources);

@@ -53,16 +53,12 @@ export class Shell {
     return !this.isRunning && this.child.exitCode !== 0;
   }
 
-  /** Its exit code and output, as an adapter gets them. Empty if it has not ended by itself. */
-  get reply(): string {
+  /** Kills what is left of a client, and returns the reply that an adapter would get. Empty if it hung or `received` nothing. */
+  end(received: string): string {
     const code = this.child.exitCode;
-    return code === null
-      ? ''
-      : replyOf(code, Buffer.from(textBefore(this.log, Infinity, replyBytesMax)).toString('latin1'));
-  }
-
-  kill(): void {
     orElse(() => process.kill(-this.child.pid!, 'SIGKILL'), false);
+    const output = Buffer.from(textBefore(this.log, Infinity, replyBytesMax)).toString('latin1');
+    return code === null || received === '' ? '' : replyOf(code, output, received);
   }
 
   /** The end of what it has printed. */

@@ -204,14 +204,14 @@ export async function recordClient(
 
 /** The commands run one at a time, since the recorder follows only one. */
 function commandRunner(request: ClientSetting, recorder: Recorder, signal: AbortSignal): Recording['run'] {
-  let last = Promise.resolve('');
+  let last = Promise.resolve({ reply: '', sent: '' });
   const run: Recording['run'] = async (command, to) => {
     recorder.detour = { to };
     const shell = new Shell(command, 'ignore', request);
     await followClient(shell, recorder, signal, sampleMsMax);
-    const { reply } = shell;
-    shell.kill();
-    return recorder.take().some(({ received }) => received !== '') ? reply : '';
+    const conversations = recorder.take();
+    const whole = (side: 'sent' | 'received'): string => conversations.map((each) => each[side]).join('');
+    return { reply: shell.end(whole('received')), sent: whole('sent') };
   };
   return (command, to) => (last = last.then(() => run(command, to)));
 }

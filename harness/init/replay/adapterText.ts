@@ -46,7 +46,7 @@ const words = new Set();
 function valueIn(reply, key) {
   if (match(replies.missing, reply, key)) return null;
   const value = match(replies.found, reply, key)?.[1];
-  return /^\d+$/.test(value) || words.has(value) ? value : undefined;
+  return number.test(value) || words.has(value) ? value : undefined;
 }
 
 async function read(node, { key: name }) {
@@ -128,8 +128,8 @@ export function adapterText(replay: Replay | undefined, setupRequests: readonly 
 
 function overClient({ addresses }: OwnClient): string {
   return `// Runs your client, whose addresses all lead to this node. Returns its exit code and its output.
-function overClient(node, { request, once }) {
-  return node.run({ command: request, addresses: [${addresses.map(quoted).join(', ')}], once });
+function overClient(node, { request, mark, once }) {
+  return node.run({ command: request, addresses: [${addresses.map(quoted).join(', ')}], mark, once });
 }`;
 }
 
@@ -153,17 +153,21 @@ function protocolOf(replay: Replay): readonly string[] {
         .map((shape) => `/${shape}/`)
         .join(', ')}],\n`,
   );
-  const once = client === undefined ? [] : [client.showsKey ? 'once: key' : 'once: true'];
+  const mark = client?.showsKey === true ? ['mark: key'] : [];
+  const once = client === undefined ? [] : [...mark, 'once: true'];
   const mayFollow = missing.some((one) => found.some(({ reply }) => reply.startsWith(one.reply)));
   return [
-    `const requests = {\n  write: (key, value) => ${callText(write, once)},\n  read: (key) => ${callText(read)},\n};`,
+    `const requests = {\n  write: (key, value) => ${callText(write, once)},\n  read: (key) => ${callText(read, mark)},\n};`,
     `// Only "written" acknowledges a write. After any other reply, its outcome is unknown.\nconst replies = {\n${replies.join('')}};`,
     `// Whether the reply for a missing key is also the start of a reply with a value.\nconst valueMayFollow = ${mayFollow};`,
+    client
+      ? '// A client may print 0 after an error.\nconst number = /^[1-9]\\d*$/;'
+      : 'const number = /^\\d+$/;',
     hasNumberedKeys ? numberedKeys : 'const keyOf = String;',
   ];
 }
 
-function callText({ opening, request, halfCloses }: Call, further: readonly string[] = []): string {
+function callText({ opening, request, halfCloses }: Call, further: readonly string[]): string {
   const steps = opening.map(({ sent, received }) => `{ send: ${quoted(sent)}, until: /${endOf(received)}/ }`);
   const fields = [
     ...(steps.length > 0 ? [`opening: [${steps.join(', ')}]`] : []),

@@ -17,7 +17,7 @@ export interface Recording {
   /** The output of the last run. */
   readonly printed: string;
   /** Runs a command, and leads all its connections to this server. The reply is empty unless the server responded. */
-  run(command: string, server: Listener): Promise<string>;
+  run(command: string, server: Listener): Promise<{ readonly reply: string; readonly sent: string }>;
 }
 
 const guessesMax = 4;
@@ -60,13 +60,15 @@ async function learnCommands(
   const { commands, takes, servers, printed } = recording;
   const conversations = takes.at(-1)!;
   const sent = conversations.map((conversation) => conversation.sent).join('');
+  let showsKey = false;
   const way: Way = {
     nodes: counterpartsOf(conversations[0]!, servers),
     reader: conversations.at(-1)!,
-    exchange: async (node, call, entry) => ({
-      greeting: '',
-      reply: await recording.run(bytesOf(call.request, entry), node),
-    }),
+    async exchange(node, call, entry) {
+      const ran = await recording.run(bytesOf(call.request, entry), node);
+      showsKey ||= ran.sent.includes(entry.key);
+      return { greeting: '', reply: ran.reply };
+    },
   };
   for (const [entry, calls] of commandCalls(commands, printed, sent).slice(0, guessesMax)) {
     const replay = signal.aborted ? undefined : await sampler.sample(calls, entry, way);
@@ -74,8 +76,7 @@ async function learnCommands(
     // A client may print the same whatever the server says.
     if (!isUsable(replay, replay.refused)) return undefined;
     const addresses = servers.flat().map(({ host, port }) => `${host}:${port}`);
-    const client = { addresses, showsKey: entry.key.length > 2 && sent.includes(entry.key) };
-    return { ...replay, missing: replay.missing.filter(printsMissing), client };
+    return { ...replay, missing: replay.missing.filter(printsMissing), client: { addresses, showsKey } };
   }
   return undefined;
 }

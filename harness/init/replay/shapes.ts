@@ -88,7 +88,8 @@ const failureWord =
   /(err(or)?|fail(ed|ure)?|timed?.?out|unavailable|no.?quorum|not?.?leader)(?![a-z])(?!\w*"?\s*[:=]\s*("(ok)?"|\[\]|0\b|null|none|false|<nil>))/i;
 
 /** A write may take effect although its reply says that it failed, as when a quorum responds too late. */
-export function reportsFailure({ reply }: Sample): boolean {
+export function reportsFailure(sample: Sample): boolean {
+  const reply = withoutStatusWords(sample);
   return failureWord.test(reply) || /(ok|success|committed)\W+false|^[45]\d\d |^exit [1-9]/i.test(reply);
 }
 
@@ -96,10 +97,15 @@ const saysMissing = /found|exist|no.?such|miss|absent|unknown.key|no.?key|encont
 
 /** A node that is cut off could give such a reply too, and its read would then look like a lost write. */
 export function isGeneralError(sample: Sample): boolean {
-  return !saysMissing.test(sample.reply) && reportsFailure(sample);
+  return !saysMissing.test(withoutStatusWords(sample)) && reportsFailure(sample);
 }
 
 /** A client that ignores an error prints an empty or a default value, so only words show that a key is missing. */
-export function printsMissing({ reply }: Sample): boolean {
-  return saysMissing.test(reply) || /\b(nil|null|none)\b/i.test(reply);
+export function printsMissing(sample: Sample): boolean {
+  return [saysMissing, /\b(nil|null|none)\b/i].some((words) => words.test(withoutStatusWords(sample)));
+}
+
+/** Those that a client received may be mere names of fields. */
+function withoutStatusWords({ reply }: Sample): string {
+  return reply.replace(/^(exit \d+) \[.*\]/, '$1');
 }

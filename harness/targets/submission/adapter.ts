@@ -101,7 +101,7 @@ export function isUnfinished(adapter: string): boolean {
 
 /** Whether the text is that of an adapter which runs the program's own client. */
 export function runsOwnClient(text: string | undefined): boolean {
-  return text?.includes('node.run({') === true;
+  return /\bnode\.run\(\{[^]*\baddresses\b/.test(text ?? '');
 }
 
 export function hasOwnClient(submission: Submission): boolean {

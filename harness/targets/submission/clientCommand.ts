@@ -22,23 +22,43 @@ export interface CommandSetting {
 }
 
 /** One run of the client. */
-interface Invocation extends Pick<CommandSetting, 'node'>, Pick<ClientCommand, 'once'> {
+interface Invocation extends Pick<CommandSetting, 'node'>, Pick<ClientCommand, 'mark' | 'once'> {
   readonly sockets: Socket[];
-  isSent: boolean;
-  isAnswered: boolean;
+  /** What it has sent of its requests, as it arrived. */
+  readonly requests: string[];
+  /** The connections on which its latest request has no response. */
+  readonly waiting: Set<Socket>;
+  received: string;
   isRepeated: boolean;
 }
 
 const outputMax = 65_536;
+/** A shorter piece may be a field or a length, which one request can have twice. */
+const requestBytesMin = 8;
 /** By the id of the shell. A process has the listeners only once, so all its clients share these. */
 const invocations = new Map<number, Invocation>();
 const listeners = new Map<string, Promise<unknown>>();
 
-/** The exit code and the output, without the dates, times and durations that differ in every run. */
-export function replyOf(code: number, output: string): string {
+const statusWord = /err|fail|time[d_ ]*out|unavailable|quorum|leader|retry|busy|found|exist|true|false/g;
+
+/**
+ * The exit code, the words of status that the client `received`, and its output without dates, times and durations. Many clients
+ * print the same for a refusal as for a success or a missing key, so the output alone would not tell them apart.
+ */
+export function replyOf(code: number, output: string, received: string): string {
   const times =
     /\b\d{4}[/-]\d\d[/-]\d\d(T|\b)|\d\d:\d\d:\d\d([.,]\d+)?|\b\d+(\.\d+)? ?(ns|us|\xc2\xb5s|ms|s)\b/g;
-  return `exit ${code}\n${output.replaceAll(times, 'TIME')}`;
+  const words = [...new Set(received.toLowerCase().match(statusWord))].sort();
+  return `exit ${code} [${words.join(' ')}]\n${output.replaceAll(times, 'TIME')}`;
+}
+
+function killGroup(id: number): void {
+  orElse(() => process.kill(-id, 'SIGKILL'), false);
+}
+
+/** Clients have process groups of their own, which would outlive the run. */
+function killAll(): void {
+  for (const id of invocations.keys()) killGroup(id);
 }
 
 /** Throws NotApplied if the client was not started, and an ordinary error if the outcome is unknown. */
@@ -57,15 +77,18 @@ export async function runClientCommand(call: ClientCommand, setting: CommandSett
   await once(child, 'spawn');
   const invocation: Invocation = {
     node,
+    mark: call.mark,
     once: call.once,
     sockets: [],
-    isSent: false,
-    isAnswered: false,
+    requests: [],
+    waiting: new Set(),
+    received: '',
     isRepeated: false,
   };
+  if (invocations.size === 0) process.once('exit', killAll);
   invocations.set(child.pid!, invocation);
   const kill = (): void => {
-    orElse(() => process.kill(-child.pid!, 'SIGKILL'), false);
+    killGroup(child.pid!);
     child.stdout.destroy();
   };
   const timer = setTimeout(kill, limitMs);
@@ -78,15 +101,16 @@ export async function runClientCommand(call: ClientCommand, setting: CommandSett
   clearTimeout(timer);
   kill();
   invocations.delete(child.pid!);
+  if (invocations.size === 0) process.off('exit', killAll);
   for (const socket of invocation.sockets) socket.destroy();
   if (code === null || output.length > outputMax) throw new Error('the client did not finish');
   if (invocation.isRepeated) throw new Error('the client tried to repeat its request');
   // Many clients print the same for a node that is down as for a success or a missing key.
-  if (!invocation.isAnswered)
+  if (invocation.requests.length === 0 || invocation.waiting.size > 0)
     throw new Error(
       `the node did not respond to the client, which printed ${JSON.stringify(output.slice(-200))}`,
     );
-  return replyOf(code, output);
+  return replyOf(code, output, invocation.received);
 }
 
 function listenAt(address: string): Promise<unknown> {
@@ -102,20 +126,31 @@ function listenAt(address: string): Promise<unknown> {
 function relay(caller: Socket): void {
   const invocation = invocationOf(caller);
   if (invocation === undefined) return void caller.destroy();
-  const { node, once: mark, sockets } = invocation;
+  const { node, mark, sockets, requests, waiting } = invocation;
   const server = connect({ ...node, allowHalfOpen: true });
   let carriesRequest = false;
+  // The mark may arrive in pieces.
+  let tail = '';
   sockets.push(caller, server);
   caller.on('error', () => server.destroy()).on('end', () => server.end());
   server.on('error', () => caller.destroy()).pipe(caller);
-  server.on('data', () => (invocation.isAnswered ||= carriesRequest));
+  server.on('data', (chunk: Buffer) => {
+    waiting.delete(caller);
+    if (invocation.received.length < outputMax) invocation.received += chunk.toString('latin1');
+  });
   caller.on('data', (chunk: Buffer) => {
-    const isRequest = typeof mark === 'string' ? chunk.includes(mark) : !carriesRequest;
-    invocation.isRepeated ||= isRequest && invocation.isSent && mark !== undefined;
-    if (invocation.isRepeated) return void caller.destroy();
-    invocation.isSent ||= isRequest;
-    carriesRequest ||= isRequest;
-    if (!server.write(chunk)) caller.pause();
+    const text = tail + chunk.toString('latin1');
+    if (mark !== undefined) tail = text.slice(Math.max(0, text.length - mark.length + 1));
+    if (text.includes(mark ?? '')) {
+      const isCopy = text.length >= requestBytesMin && requests.includes(text);
+      const goesOn = mark === undefined && carriesRequest && !isCopy;
+      invocation.isRepeated ||= invocation.once === true && requests.length > 0 && !goesOn;
+      carriesRequest = true;
+      requests.push(text);
+      waiting.add(caller);
+    }
+    if (invocation.isRepeated) caller.destroy();
+    else if (!server.write(chunk)) caller.pause();
   });
   server.on('drain', () => caller.resume());
 }

@@ -2,12 +2,12 @@
 import { UserClient } from '../../client/userClient.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { messageOf, UsageError } from '../../contract/exit.ts';
+import { messageOf } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import type { Submission } from '../../contract/submission.ts';
 import { VirtualGrpcClient } from '../../guests/grpc/grpcClient.ts';
 import type { LibraryGuest } from '../../guests/javascript/libraryGuest.ts';
-import type { Machine } from '../../guests/machine.ts';
+import { Unsupported, type Machine } from '../../guests/machine.ts';
 import { mountOf } from '../../guests/nodeFolders.ts';
 import type { ClientGuest, VirtualProgram } from '../../guests/transport.ts';
 import type { GrpcService } from '../../runtime/process/nodeClient.ts';
@@ -28,8 +28,7 @@ export function virtualAdapter(submission: Submission): Pick<VirtualProgram, 'lo
   const { proto } = submission.manifest;
   return {
     async loadClient() {
-      if (hasOwnClient(submission))
-        throw new UsageError(message('init.not-simulated', { what: message('init.own-client') }));
+      if (hasOwnClient(submission)) throw new Unsupported(message('init.own-client'));
       const { loadLibrary } = await import('../../guests/javascript/libraryGuest.ts');
       const create = await loadLibrary(file);
       const methods = proto === undefined ? undefined : protoMethods(protoFolder(submission), proto);
