@@ -39,9 +39,15 @@ async function serve(request: RunRequest): Promise<WorkerResult> {
   const context = { signal: stop.signal, onProgress, launcher };
   if (isIsolated || settings.network !== 'netns') {
     const inside = { ...context, ...(isIsolated && { runOnHost }) };
-    if (trial !== undefined && 'published' in trial)
-      return (await import('./init/index.ts')).watchClient(settings, trial, inside);
-    if (trial !== undefined) return (await import('./init/index.ts')).tryProgram(settings, trial, inside);
+    if (trial !== undefined) {
+      const { tryProgram, watchClient } = await import('./init/index.ts');
+      const start = {
+        signal: stop.signal,
+        folder: trial.folder,
+        runOnHost: trial.mayDownload ? inside.runOnHost : undefined,
+      };
+      return 'published' in trial ? watchClient(settings, trial, start) : tryProgram(settings, trial, start);
+    }
     const { run } = await import('./engine/run.ts');
     try {
       return await run(settings, { ...inside, whyRestarted, mayMove: given.network === undefined });

@@ -16,6 +16,7 @@ const english = {
   noSetup: 'If they need no such request, remove "client" from submission.json.',
   write: 'Return once the program has acknowledged the write.',
   read: 'Return the value, or null if the key does not exist.',
+  increment: 'Return once the program has acknowledged the increment.',
   count: "Return the counter's value.",
 };
 
@@ -34,11 +35,10 @@ const commentsIn: ByLanguage<Comments> = {
     noSetup: 'Si no necesitan esa solicitud, quita "client" de submission.json.',
     write: 'Termina cuando el programa haya confirmado la escritura.',
     read: 'Devuelve el valor, o null si la clave no existe.',
+    increment: 'Termina cuando el programa haya confirmado el incremento.',
     count: 'Devuelve el valor del contador.',
   },
 };
-
-const imports = "import { NotApplied } from 'ordeal';";
 
 const setup = (comments: Comments): string => `  // ${comments.setup}
   // async setup(first) {
@@ -47,76 +47,65 @@ const setup = (comments: Comments): string => `  // ${comments.setup}
   // },
 `;
 
-const register = (comments: Comments): string => `    // ${comments.write}
-    async write(node, { key, value }) {
-      // await send(node, 'PUT', \`/kv/\${key}\`, { value });
-      throw unfinished('write');
-    },
+type Examples = Readonly<Partial<Record<'write' | 'read' | 'increment' | 'count', readonly string[]>>>;
 
-    // ${comments.read}
-    async read(node, { key }) {
-      // const text = await send(node, 'GET', \`/kv/\${key}\`);
-      // return text === null ? null : JSON.parse(text).value;
-      throw unfinished('read');
-    },
-`;
+const examples = {
+  http: {
+    write: ["await send(node, 'PUT', `/kv/${key}`, { value });"],
+    read: [
+      "const text = await send(node, 'GET', `/kv/${key}`);",
+      'return text === null ? null : JSON.parse(text).value;',
+    ],
+  },
+  counter: {
+    increment: ["await send(node, 'POST', '/add', { amount });"],
+    count: ["return JSON.parse(await send(node, 'GET', '/total')).total;"],
+  },
+  grpc: {
+    write: ["await node.call('/kv.Store/Execute', { command: `SET ${key} ${value}` });"],
+    read: ["return (await node.call('/kv.Store/Execute', { command: `GET ${key}` })).result || null;"],
+  },
+  lines: {
+    write: [
+      'const reply = await overTcp(node, { request: `SET ${key} ${value}\\n` }, isLine);',
+      "if (reply !== 'OK\\n') throw new Error(reply);",
+    ],
+    read: [
+      'const reply = await overTcp(node, { request: `GET ${key}\\n` }, isLine);',
+      "return reply === 'NONE\\n' ? null : /^VALUE (.+)\\n/.exec(reply)[1];",
+    ],
+  },
+} satisfies Record<string, Examples>;
 
-const counter = (comments: Comments): string => `    async increment(node, { amount }) {
-      // await send(node, 'POST', '/add', { amount });
-      throw unfinished('increment');
-    },
+const parameters = { write: ', { key, value }', read: ', { key }', increment: ', { amount }', count: '' };
 
-    // ${comments.count}
-    async count(node) {
-      // return JSON.parse(await send(node, 'GET', '/total')).total;
-      throw unfinished('count');
+function operations(shown: Examples, comments: Comments): string {
+  const methods = (Object.keys(shown) as (keyof Examples)[]).map(
+    (name) => `    // ${comments[name]}
+    async ${name}(node${parameters[name]}) {
+${shown[name]!.map((line) => `      // ${line}\n`).join('')}      throw unfinished('${name}');
     },
-`;
+`,
+  );
+  return `  operations: {\n${methods.join('\n')}  },\n`;
+}
 
-const calls = (comments: Comments): string => `    // ${comments.write}
-    async write(node, { key, value }) {
-      // await node.call('/kv.Store/Execute', { command: \`SET \${key} \${value}\` });
-      throw unfinished('write');
-    },
+const preamble = (comments: Comments, imported: string): string => `// ${comments.about}
+${imported}
 
-    // ${comments.read}
-    async read(node, { key }) {
-      // return (await node.call('/kv.Store/Execute', { command: \`GET \${key}\` })).result || null;
-      throw unfinished('read');
-    },
-`;
-
-const overLines = (comments: Comments): string => `    // ${comments.write}
-    async write(node, { key, value }) {
-      // const reply = await overTcp(node, { request: \`SET \${key} \${value}\\n\` }, isLine);
-      // if (reply !== 'OK\\n') throw new Error(reply);
-      throw unfinished('write');
-    },
-
-    // ${comments.read}
-    async read(node, { key }) {
-      // const reply = await overTcp(node, { request: \`GET \${key}\\n\` }, isLine);
-      // return reply === 'NONE\\n' ? null : /^VALUE (.+)\\n/.exec(reply)[1];
-      throw unfinished('read');
-    },
+// ${comments.notApplied}
+const unfinished = (name) => new NotApplied(\`fill in \${name} in the adapter\`);
 `;
 
 /** For a store that speaks neither HTTP nor gRPC. */
 export function tcpTemplate(language: Language): string {
   const comments = commentsIn[language];
-  return `// ${comments.about}
-${tcpImports}
-
-// ${comments.notApplied}
-const unfinished = (name) => new NotApplied(\`fill in \${name} in the adapter\`);
-
+  return `${preamble(comments, tcpImports)}
 const isLine = (reply) => reply.endsWith('\\n');
 
 export default {
   connect: (node) => node,
-  operations: {
-${overLines(comments)}  },
-};
+${operations(examples.lines, comments)}};
 
 ${overTcp}
 `;
@@ -124,17 +113,12 @@ ${overTcp}
 
 export function adapterTemplate(gap: Gap, isCounter: boolean, language: Language): string {
   const comments = commentsIn[language];
-  const requests = isCounter ? counter : register;
+  const requests = isCounter ? examples.counter : examples.http;
   const body =
     gap !== 'setup'
-      ? `${setup(comments)}\n  operations: {\n${gap === 'calls' ? calls(comments) : requests(comments)}  },\n`
+      ? `${setup(comments)}\n${operations(gap === 'calls' ? examples.grpc : requests, comments)}`
       : `${setup(comments)}  // ${comments.noSetup}\n  async setup() {\n    throw unfinished('setup');\n  },\n`;
-  return `// ${comments.about}
-${imports}
-
-// ${comments.notApplied}
-const unfinished = (name) => new NotApplied(\`fill in \${name} in the adapter\`);
-
+  return `${preamble(comments, "import { NotApplied } from 'ordeal';")}
 // ${comments.send}
 async function send(node, method, path, body) {
   const json = body !== undefined && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };

@@ -2,7 +2,7 @@
 import { fieldsOf } from '../base/json.ts';
 import type { ApiOverrides, Manifest } from '../contract/submission.ts';
 import { runsOwnClient } from '../targets/submission/adapter.ts';
-import { nodesDefault } from '../targets/submission/asModel.ts';
+import { isProxied, nodesDefault } from '../targets/submission/asModel.ts';
 import { joined, message, type Phrase } from '../contract/messages/index.ts';
 import { updateRouteOf } from './builtInApis.ts';
 import type { Gap } from './adapterTemplate.ts';
@@ -171,12 +171,8 @@ function whyApart(
   return isAlone || hasTraffic || readers.length > 1 ? undefined : message('init.no-traffic');
 }
 
-function isBehindProxy({ proxy, clients }: Manifest): boolean {
-  return proxy !== undefined && clients !== 'nodes';
-}
-
 function hasSeveralEntrances(manifest: Manifest): boolean {
-  return (manifest.nodes ?? nodesDefault) > 1 && !isBehindProxy(manifest);
+  return (manifest.nodes ?? nodesDefault) > 1 && !isProxied(manifest);
 }
 
 /** Where the trial cannot tell two claims apart, this is the weaker one. */
@@ -189,6 +185,6 @@ export function claimOf(
   const chosen = model === 'eventual' && onlyFirstWrites ? 'leader-follower' : model;
   const reads = chosen === 'raft' ? 'follower' : 'any';
   const hasFollowers = chosen === 'raft' || chosen === 'leader-follower';
-  const followersRead = hasFollowers && (readers.length > 1 || isBehindProxy(manifest));
+  const followersRead = hasFollowers && (readers.length > 1 || isProxied(manifest));
   return { model: chosen, ...(followersRead && { options: { reads } }) };
 }

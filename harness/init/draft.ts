@@ -10,7 +10,7 @@ import { manifestProblems, manifestSchemaProblems } from '../targets/submission/
 import { sourcesIn } from '../targets/submission/sources.ts';
 import { joined, message, phrase, phraseOfError, type Phrase } from '../contract/messages/index.ts';
 import { clusterOf } from './compose/cluster.ts';
-import { findComposeFile, readServices } from './compose/services.ts';
+import { readServices } from './compose/services.ts';
 import { unfollowedIn } from './compose/unfollowed.ts';
 import { portsIn } from './demonstration/pasted.ts';
 import type { Layout } from './layout.ts';
@@ -56,12 +56,8 @@ export interface Draft {
   /** The manifest was there already, with the user's adapter. */
   readonly isResumed?: boolean;
   /** The `RUN` steps of its Dockerfiles. */
-  readonly steps: readonly string[];
+  readonly steps?: readonly string[];
   readonly notes: readonly Phrase[];
-}
-
-export function composeFileIn(folder: string): string | undefined {
-  return findComposeFile(new Project(folder));
 }
 
 /** Throws UsageError. */
@@ -69,14 +65,16 @@ export function draftOf(folder: string, settings: InitSettings): Draft {
   const { run, compose = '' } = settings;
   if (run !== undefined) {
     const sources = sourcesIn(folder);
-    const { model = likelyModel(sourcesFor(folder, parseCommand(run).command, sources), false) } = settings;
-    return {
-      manifest: draftManifest(folder, { ...settings, model, run }),
-      settings,
-      sources,
-      steps: [],
-      notes: [],
+    const { ports, hosts, nodes = ports?.length } = settings;
+    const { command, env } = parseCommand(run);
+    const fields = {
+      ...(nodes !== undefined && { nodes }),
+      run: command,
+      ...(Object.keys(env).length > 0 && { env }),
+      ...(hosts && { hosts }),
+      ...(ports && { ports }),
     };
+    return { manifest: manifestOf(folder, { fields }, sources, settings), settings, sources, notes: [] };
   }
   if ((settings.nodes ?? settings.ports ?? settings.hosts) !== undefined)
     throw new UsageError(message('compose.needs-run', { file: compose }));
@@ -112,7 +110,7 @@ function composeDraft(folder: string, file: string, settings: InitSettings): Dra
 /** Throws UsageError. */
 export function manifestOf(
   folder: string,
-  { fields, compile, arrange, hasLeader }: Layout,
+  { fields, compile = [], arrange = [], hasLeader = false }: Pick<Layout, 'fields'> & Partial<Layout>,
   sources: readonly string[],
   settings: InitSettings,
 ): Manifest {
@@ -152,24 +150,6 @@ function likelyModel(sources: readonly string[], hasLeader: boolean): string {
   if (mentions(raftLibrary)) return 'raft';
   if (mentions(/request.?vote|voted.?for/i) && mentions(/append.?entr|commit.?index/i)) return 'raft';
   return hasLeader ? 'leader-follower' : 'eventual';
-}
-
-/** Throws UsageError. */
-export function draftManifest(
-  folder: string,
-  settings: InitSettings & { readonly model: string; readonly run: string },
-): Manifest {
-  const { model, ports, hosts, nodes = ports?.length, build, inMemory } = settings;
-  const { command, env } = parseCommand(settings.run);
-  return checked({
-    ...{ name: basename(resolve(folder)), model, ...(nodes !== undefined && { nodes }) },
-    ...(inMemory === true && { durable: false }),
-    ...(build !== undefined && { build: buildCommand(build) }),
-    run: command,
-    ...(Object.keys(env).length > 0 && { env }),
-    ...(hosts && { hosts }),
-    ...(ports && { ports }),
-  });
 }
 
 /** Throws UsageError. */

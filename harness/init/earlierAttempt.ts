@@ -58,5 +58,5 @@ export function resumedDraft(file: string, flags: InitSettings, hasComposeFile: 
     ...(!isGuessed && { model: manifest.model }),
     ...(manifest.durable === false && { inMemory: true }),
   };
-  return { manifest: paced(manifest, false), settings, isResumed: true, sources: [], steps: [], notes: [] };
+  return { manifest: paced(manifest, false), settings, isResumed: true, sources: [], notes: [] };
 }

@@ -133,6 +133,11 @@ type TrialSettings = RunSettings & {
   readonly out: string;
 };
 
+/** A further trial keeps its logs apart. */
+function inSubfolder(settings: TrialSettings, name: string): TrialSettings {
+  return { ...settings, out: join(settings.out, name) };
+}
+
 async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Promise<Tried> {
   const { manifest, unmappable } = draft;
   if (unmappable !== undefined)
@@ -176,7 +181,7 @@ async function tryAttempts(settings: TrialSettings, draft: Draft, signal: AbortS
   const tried = { ...(await tryIn(settings, { ...draft, manifest }, signal)), recorded: draft.adapter };
   const next = signal.aborted ? undefined : nextAttempt(draft, tried);
   if (next === undefined) return tried;
-  const again = await tryAttempts({ ...settings, out: join(settings.out, 'again') }, next, signal);
+  const again = await tryAttempts(inSubfolder(settings, 'again'), next, signal);
   if (progressOf(again) <= progressOf(tried)) return tried;
   // The nodes have other numbers than those that were printed.
   return next === draft.reordered ? { ...again, notes: [...next.notes, ...again.notes] } : again;
@@ -220,7 +225,7 @@ async function findingsOf(
 }
 
 async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
-  const { manifest, steps } = draft;
+  const { manifest, steps = [] } = draft;
   try {
     if (manifest.model === 'crdt') return await tryWithoutSearch(settings, draft, signal);
     const findings = (await findingsOf(settings, draft, signal)) as Recognised | Searched;
@@ -231,12 +236,8 @@ async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal)
     if (findings.kind === 'mapped' || manifest.proxy === undefined || manifest.clients !== undefined)
       return conclusion;
     // The proxy may be a controller that clients do not talk to.
-    const out = join(settings.out, 'direct');
-    const direct = await tryIn(
-      { ...settings, out },
-      { ...draft, manifest: { ...manifest, clients: 'nodes' } },
-      signal,
-    );
+    const atNodes: Draft = { ...draft, manifest: { ...manifest, clients: 'nodes' } };
+    const direct = await tryIn(inSubfolder(settings, 'direct'), atNodes, signal);
     return direct.failure === undefined ? direct : conclusion;
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
@@ -261,14 +262,11 @@ async function tryBuiltIn(
   api: BuiltInApi,
   signal: AbortSignal,
 ): Promise<Conclusion> {
-  const conclusion = await tryIn(
-    { ...settings, out: join(settings.out, api.profile) },
-    { ...draft, manifest: withBuiltIn(draft.manifest, api), candidates: noCandidates },
-    signal,
-  );
+  const builtIn = { ...draft, manifest: withBuiltIn(draft.manifest, api), candidates: noCandidates };
+  const conclusion = await tryIn(inSubfolder(settings, api.profile), builtIn, signal);
   if (conclusion.gap === 'operations' && api.update === 'write') {
     const refuted = [...(draft.refuted ?? []), api];
-    return tryIn({ ...settings, out: join(settings.out, 'search') }, { ...draft, refuted }, signal);
+    return tryIn(inSubfolder(settings, 'search'), { ...draft, refuted }, signal);
   }
   const note = message('init.built-in', { route: updateRouteOf(api), api: api.profile });
   return { ...conclusion, notes: [note, ...conclusion.notes] };
@@ -283,13 +281,8 @@ async function tryWithoutSearch(
   const conclusion = await followSuggestions(settings, draft.manifest, signal);
   const { manifest, notes, failure } = conclusion;
   if (failure !== undefined || draft.settings.inMemory !== undefined) return conclusion;
-  const out = join(settings.out, 'restart');
-  const { losesData } = (await findingsOf(
-    { ...settings, out },
-    { ...draft, manifest },
-    signal,
-    'restart',
-  )) as Restarted;
+  const restart = inSubfolder(settings, 'restart');
+  const { losesData } = (await findingsOf(restart, { ...draft, manifest }, signal, 'restart')) as Restarted;
   return {
     manifest: { ...manifest, ...(losesData === true && { durable: false }) },
     notes: [...notes, ...durabilityNotes(losesData)],
@@ -309,12 +302,8 @@ async function tryGrpc(settings: TrialSettings, draft: Draft, signal: AbortSigna
   for (const [at, { proto, operations }] of services.entries()) {
     if (operations === undefined) continue;
     const manifest = { ...draft.manifest, proto, api: { operations } };
-    const out = join(settings.out, `service-${at + 1}`);
-    const conclusion = await tryIn(
-      { ...settings, out },
-      { ...draft, manifest, candidates: noCandidates },
-      signal,
-    );
+    const mapped = { ...draft, manifest, candidates: noCandidates };
+    const conclusion = await tryIn(inSubfolder(settings, `service-${at + 1}`), mapped, signal);
     if (conclusion.gap !== 'operations')
       return { ...conclusion, notes: [message('init.own-proto', { proto }), ...conclusion.notes] };
     refusals.push(conclusion.failure!);

@@ -1,5 +1,5 @@
 /** The processes of a cluster and their roles, whether a compose file or a demonstration showed them. Pure. */
-import type { Manifest } from '../contract/submission.ts';
+import type { Manifest, StartGroup } from '../contract/submission.ts';
 import { type Phrase } from '../contract/messages/index.ts';
 
 export interface Launch {
@@ -36,6 +36,19 @@ export function isLeader(name: string, settings: string): boolean {
   const role =
     /^(\w*(ROLE|TYPE|MODE)=(leader|primary|master)|(\w*IS_)?(LEADER|PRIMARY|MASTER)=(true|yes)|\w*IS_(LEADER|PRIMARY|MASTER)=1|ES_LIDER=(1|true)|--?role[=\n](leader|primary|master))$/im;
   return leading.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ')) || role.test(settings);
+}
+
+/** Empty for the default: all nodes at once, then the proxies. `precede` says whether a group must be up before another starts. */
+export function startOrderOf<Member>(
+  nodes: readonly Member[],
+  proxies: readonly Member[],
+  precede: (some: readonly Member[], others: readonly Member[]) => boolean,
+): Pick<Manifest, 'startOrder'> {
+  const [first, rest] = [nodes.slice(0, 1), nodes.slice(1)];
+  const startOrder: StartGroup[] = precede(proxies, nodes) ? ['proxy'] : [];
+  if (precede(first, rest)) startOrder.push('leader', 'nodes');
+  else if (precede(rest, first)) startOrder.push('nodes', 'leader');
+  return startOrder.length === 0 ? {} : { startOrder };
 }
 
 /** What all processes have in common goes into `run` and `env`, and the rest into `processes`. */

@@ -17,8 +17,6 @@ export interface Serving {
   readonly nodes: readonly NodeId[];
 }
 
-/** How long the whole cluster may take to serve again. */
-const returnMs = absenceLimits.returnMs;
 /** A follower may forward a write to the absent leader, and wait long for it. It gets another after this time. */
 const retryMs = 500;
 
@@ -26,7 +24,7 @@ const retryMs = 500;
 export async function measureTakeover(serving: Serving): Promise<Takeover | undefined> {
   // Without traffic on the links, a cut would separate nothing.
   if (serving.nodes.length < 2 || !(await hasTraffic(serving.cluster))) return undefined;
-  const writers = await writersAmong(serving, serving.prober.entrances, returnMs);
+  const writers = await writersAmong(serving, serving.prober.entrances, absenceLimits.returnMs);
   if (writers.length === 0) return undefined;
   // A sole writer goes first, so that its successor has a turn too.
   const order = serving.nodes.toSorted((one, other) => +writers.includes(other) - +writers.includes(one));
@@ -35,7 +33,7 @@ export async function measureTakeover(serving: Serving): Promise<Takeover | unde
     const turn = await turnWithout(serving, node);
     if (typeof turn !== 'number') return { servedMs, needed: nodeNumber(node), ...turn };
     servedMs.push(turn);
-    if ((await writersAmong(serving, serving.prober.entrances, returnMs)).length === 0) break;
+    if ((await writersAmong(serving, serving.prober.entrances, absenceLimits.returnMs)).length === 0) break;
   }
   return { servedMs };
 }

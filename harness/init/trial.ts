@@ -21,7 +21,7 @@ import { Prober, type Probe } from './prober.ts';
 import { protocolAt } from './protocol.ts';
 import { supportOf } from './recognition.ts';
 import { followValue, hasTraffic } from './spread.ts';
-import { measureTakeover } from './takeover.ts';
+import { measureTakeover, type Serving } from './takeover.ts';
 
 /** How long the route of a built-in API may fail after the start. */
 const joinMs = 3000;
@@ -29,20 +29,16 @@ const joinMs = 3000;
 /** Throws ProgramError if the program does not start. */
 export async function tryProgram(
   settings: RunSettings,
-  { folder, candidates, builtIns, mayDownload, kills, cuts, only }: TrialRequest,
-  { signal, runOnHost }: Omit<StartContext, 'folder'>,
+  { candidates, builtIns, kills, cuts, only }: TrialRequest,
+  context: StartContext,
 ): Promise<Findings> {
   const { target, config, model, description, profile } = await planTest(settings);
-  const system = await target.start(config, {
-    folder,
-    signal,
-    runOnHost: mayDownload ? runOnHost : undefined,
-  });
+  const system = await target.start(config, context);
   const client = await system.connect();
   try {
     const { cluster } = system;
     const { entrances, nodes } = description.roster;
-    const prober = new Prober(cluster, client, entrances, signal);
+    const prober = new Prober(cluster, client, entrances, context.signal);
     const readyMs = target.startupMs ?? 0;
     if (only === 'restart') {
       const sample = await (model.api === 'crdt' ? counterSample : firstSample)(prober, profile, readyMs);
@@ -65,11 +61,12 @@ export async function tryProgram(
     const { mapping, spread } = await followValue(prober, cluster, found, written, readyMs);
     // One at a time, since a node that fails a concurrent write would look like a follower.
     const writes: Probe[] = [];
-    // A node that serves no reads is the head of a chain, and a write at another would skip it.
+    // A node that serves no reads is the head of a chain, and a write at another would skip it or look like a takeover.
     for (const node of mapping.reader === mapping.node ? prober.entrances : [mapping.node])
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
     const unserved = isAdapted ? {} : await search.unserved(mapping);
-    const mayCut = cuts && spread.behind.length === 0;
+    const serving = { cluster, prober, nodes, profile: mapping.profile };
+    const mayCut = cuts && spread.behind.length === 0 && mapping.reader === mapping.node;
     return {
       kind: 'mapped',
       api: isAdapted ? { ...(mapping.api.values && { values: mapping.api.values }) } : mapping.api,
@@ -86,12 +83,9 @@ export async function tryProgram(
       hasTraffic: await hasTraffic(cluster),
       unserved,
       refusals: isAdapted || 'cas' in unserved ? undefined : await search.refusals(mapping),
-      ...(mayCut && {
-        takeover: await measureTakeover({ cluster, prober, nodes, profile: mapping.profile }),
-      }),
+      ...(mayCut && { takeover: await measureTakeover(serving) }),
       losesData: false,
-      ...(kills &&
-        (await tryRestart({ cluster, prober, config, readyMs }, mapping.profile, written, spread))),
+      ...(kills && (await tryRestart(serving, config, readyMs, written, spread))),
     };
   } finally {
     client.close();
@@ -112,17 +106,11 @@ async function speaksOnlyGrpc(
   return (await protocolAt(cluster.endpoint(first))) === 'grpc';
 }
 
-interface Running {
-  readonly cluster: RunningCluster;
-  readonly prober: Prober;
-  readonly config: RunConfig;
-  readonly readyMs: number;
-}
-
 /** No run repeats an adapter's `setup`. Nodes that forget it need an operator after a crash, which is no bug of their protocol. */
 async function tryRestart(
-  { cluster, prober, config, readyMs }: Running,
-  profile: ApiProfile,
+  { cluster, prober, profile }: Serving,
+  config: RunConfig,
+  readyMs: number,
   written: Written,
   { readers }: Pick<Mapped, 'readers'>,
 ): Promise<Pick<Mapped, 'losesData' | 'forgetsSetup'>> {

@@ -2,13 +2,12 @@
 import { join, posix } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { StartGroup } from '../../contract/submission.ts';
 import { sourcesIn } from '../../targets/submission/sources.ts';
 import { joined, message, type Phrase } from '../../contract/messages/index.ts';
 import { locate, type Image } from './dockerfile.ts';
 import { pathVariables } from './fixedPaths.ts';
 import { launchOf } from './launch.ts';
-import { bystander, commandsOf, front, isLeader, type Launch, type Layout } from '../layout.ts';
+import { bystander, commandsOf, front, isLeader, startOrderOf, type Launch, type Layout } from '../layout.ts';
 import type { Project } from '../project.ts';
 import type { Service } from './services.ts';
 
@@ -58,7 +57,6 @@ export function clusterOf(
     };
     return readdressed(launchOf(project, server, { ...server.image, env }), all, hosts);
   });
-  const startOrder = startOrderOf(nodes, proxies);
   const list = (some: readonly Server[]): string =>
     some.map(({ name, port }) => `${name}:${port}`).join(', ');
   return {
@@ -67,7 +65,7 @@ export function clusterOf(
       ...commandsOf(launches, nodes.length),
       hosts,
       ports: all.map(({ port }) => port),
-      ...(startOrder !== undefined && { startOrder }),
+      ...startOrderOf(nodes, proxies, precede),
     },
     compile: [...new Set(launches.flatMap(({ compile }) => compile))],
     arrange: [...new Set(launches.flatMap(({ arrange }) => arrange))],
@@ -258,19 +256,6 @@ function readdressed(launch: Launch, all: readonly Server[], hosts: readonly str
   return { ...launch, run: launch.run.map(rewrite), env };
 }
 
-/** Undefined if `depends_on` agrees with the default: all nodes at once, then the proxies. */
-function startOrderOf(
-  [first, ...rest]: readonly Server[],
-  proxies: readonly Server[],
-): readonly StartGroup[] | undefined {
-  const head = first === undefined ? [] : [first];
-  const waits = (some: readonly Server[], others: readonly Server[]): boolean =>
-    some.some(({ dependsOn }) => others.some(({ name }) => dependsOn.includes(name)));
-  const nodes: readonly StartGroup[] = waits(rest, head)
-    ? ['leader', 'nodes']
-    : waits(head, rest)
-      ? ['nodes', 'leader']
-      : [];
-  const order: readonly StartGroup[] = waits([...head, ...rest], proxies) ? ['proxy', ...nodes] : nodes;
-  return order.length === 0 ? undefined : order;
+function precede(some: readonly Server[], others: readonly Server[]): boolean {
+  return others.some(({ dependsOn }) => some.some(({ name }) => dependsOn.includes(name)));
 }

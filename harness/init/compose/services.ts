@@ -5,7 +5,7 @@ import { fieldsOf, isObject, type Json, type JsonObject } from '../../base/json.
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { assignmentIn, emptyImage, imageOf, tcpPort, type Copy, type Image } from './dockerfile.ts';
-import type { Project } from '../project.ts';
+import { Project } from '../project.ts';
 import { interpolate, lookupIn, parseEnvFile, wordsOf, type Lookup, type Variables } from './variables.ts';
 
 export interface Service {
@@ -30,7 +30,8 @@ const fileNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-
 const servicesMax = 100;
 
 /** The compose file in the folder, or else the only one in a subfolder. */
-export function findComposeFile(project: Project): string | undefined {
+export function composeFileIn(root: string): string | undefined {
+  const project = new Project(root);
   const fileIn = (folder: string): string | undefined =>
     fileNames.map((name) => posix.join(folder, name)).find((file) => project.kindOf(file) === 'file');
   const below = project.namesIn('.').filter((name) => !/^(\.|node_modules$)/.test(name));

@@ -1,9 +1,10 @@
 /** Follows which processes of a demonstration listen, and which may still be about to. */
 import { orElse } from '../../base/orElse.ts';
 import type { Invocation, Listener, Server } from '../../contract/demonstration.ts';
+import { socketInodes, tcpSockets } from '../../runtime/platform.ts';
 import { parseCommand } from '../../text/commandText.ts';
 import { withExecutable } from './executable.ts';
-import { invocationOf, isFed, processes, tcpSockets, writableBy, type Process } from './processes.ts';
+import { invocationOf, isFed, processes, writableBy, type Process } from './processes.ts';
 import type { Shell } from './shell.ts';
 
 /** These only wait for other processes. */
@@ -18,15 +19,18 @@ export class Census {
 
   update(): void {
     const all = processes().filter(({ pid }) => !this.ours.has(pid));
-    const sockets = tcpSockets().filter(({ listens }) => listens);
-    const unclaimed = new Map(sockets.map(({ link, host, port }) => [link, { host, port }]));
+    const unclaimed = new Map<string | undefined, Listener>();
+    // The namespace has only loopback addresses, so any other is a wildcard.
+    for (const { isListening, inode, address = '', port } of tcpSockets() ?? [])
+      if (isListening)
+        unclaimed.set(inode, { host: address.startsWith('127.') ? address : '127.0.0.1', port });
     // A reloader or a pool of workers shares a socket, and the oldest process starts the others.
     this.listening = all.flatMap((each) => {
       const byPort = new Map<number, Listener>();
-      for (const link of writableBy(each.pid)) {
-        const listener = unclaimed.get(link);
+      for (const inode of socketInodes(each.pid)) {
+        const listener = unclaimed.get(inode);
         if (listener !== undefined) byPort.set(listener.port, listener);
-        unclaimed.delete(link);
+        unclaimed.delete(inode);
       }
       const listeners = [...byPort.values()].sort((one, other) => one.port - other.port);
       return listeners.length === 0 ? [] : [{ ...each, listeners }];

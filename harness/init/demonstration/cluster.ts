@@ -1,9 +1,8 @@
 /** Decides which servers of a demonstration are the nodes, and describes them as the fields of a manifest. Pure. */
 import { startErrorMs, type Listener, type Server } from '../../contract/demonstration.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { StartGroup } from '../../contract/submission.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
-import { bystander, commandsOf, front, isLeader, type Launch, type Layout } from '../layout.ts';
+import { bystander, commandsOf, front, isLeader, startOrderOf, type Launch, type Layout } from '../layout.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 
 export type Member = Launch &
@@ -37,7 +36,6 @@ export function layoutOf(
       port: listenerOf(member).port,
       command: member.feeder ?? shellCommand([...assignmentsOf(member), ...member.run]),
     });
-  const startOrder = startOrderOf(nodes, proxies);
   return {
     fields: {
       nodes: nodes.length,
@@ -46,7 +44,7 @@ export function layoutOf(
       // With hosts, every run has namespaces, which fixed ports need for network faults.
       hosts: all.map((member) => listenerOf(member).host),
       ports: all.map((member) => listenerOf(member).port),
-      ...(startOrder.length > 0 && { startOrder }),
+      ...startOrderOf(nodes, proxies, precede),
     },
     compile: [...new Set(all.flatMap(({ compile }) => compile))],
     arrange: [...new Set(all.flatMap(({ arrange }) => arrange))],
@@ -175,16 +173,10 @@ function labelOf(member: Member): string {
 }
 
 /** A group goes first only if it was seen to listen without the others. */
-function startOrderOf(nodes: readonly Member[], proxies: readonly Member[]): readonly StartGroup[] {
-  const precede = (some: readonly Member[], others: readonly Member[]): boolean =>
-    some.length > 0 &&
-    others.length > 0 &&
-    some.every(({ listenedMs }) => others.every(({ startedMs }) => listenedMs <= startedMs + startErrorMs));
-  const [first, rest] = [nodes.slice(0, 1), nodes.slice(1)];
-  const order: StartGroup[] = precede(proxies, nodes) ? ['proxy'] : [];
-  if (precede(first, rest)) order.push('leader', 'nodes');
-  else if (precede(rest, first)) order.push('nodes', 'leader');
-  return order;
+function precede(some: readonly Member[], others: readonly Member[]): boolean {
+  const isEarlier = ({ listenedMs }: Member): boolean =>
+    others.every(({ startedMs }) => listenedMs <= startedMs + startErrorMs);
+  return some.length > 0 && others.length > 0 && some.every(isEarlier);
 }
 
 /** The ports of local addresses, and numbers right beside a node's port, on which no server listens. */

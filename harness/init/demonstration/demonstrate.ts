@@ -14,13 +14,13 @@ import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { build, packagesFor } from '../../targets/submission/build.ts';
 import { sourcesIn } from '../../targets/submission/sources.ts';
 import { copyFolder } from '../../targets/submission/workingCopies.ts';
-import { buildCommand, draftManifest, manifestOf, type Draft, type InitSettings } from '../draft.ts';
+import { buildCommand, checked, manifestOf, type Draft, type InitSettings } from '../draft.ts';
 import { copyProgram } from '../project.ts';
 import { http2Preface } from '../protocol.ts';
 import { builtInApis, updateRouteOf } from '../builtInApis.ts';
 import { joined, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { adapterText, type SetupRequest } from '../replay/adapterText.ts';
-import { isHttp, requestsAboutKey, returnsValue } from '../replay/templates.ts';
+import { isHttp, returnsValue } from '../replay/templates.ts';
 import { layoutOf } from './cluster.ts';
 import { fixedFilesOf, launchOf, type Stage } from './launch.ts';
 import { isRequest, joins, paced, withContext } from './pasted.ts';
@@ -38,7 +38,7 @@ export async function demonstratedDraft(
   const why = whyNoNamespaces();
   if (why !== null) throw new UsageError(message('demo.no-namespaces', { why }));
   // A misspelt model is reported before anything runs.
-  if (model !== undefined) draftManifest(folder, { model, run: 'true' });
+  if (model !== undefined) checked({ name: 'program', model, run: ['true'] });
   const later = withContext(start).slice(1);
   const isPaced = later.some((command) => isRequest(command) || joins.test(command));
   try {
@@ -135,7 +135,6 @@ function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings, en
     sources,
     ...client,
     otherPorts: layout.otherPorts ?? [],
-    steps: [],
     notes: [
       ...layout.notes,
       ...setup.map((each) =>
@@ -165,8 +164,6 @@ export function clientFields(
   const { takes, replay } = seen;
   const usage = usageIn(takes);
   const replaying = replay && adapterText(replay, setup);
-  const requests = requestsAboutKey(takes.at(-1) ?? [], settings.client ?? []);
-  const further = message('demo.further-requests', { requests: requests.map(excerpt).join(', ') });
   return {
     candidates: usage?.candidates,
     // A mapping is easier to read and to change, so it is tried first.
@@ -175,7 +172,7 @@ export function clientFields(
       : { adapter: setup.length > 0 ? adapterText(undefined, setup) : undefined, replaying }),
     unmappable:
       (usage ?? replay) === undefined && takes.length > 0 ? whyUnmappable(seen, settings) : undefined,
-    notes: [...(usage?.notes ?? []), ...(requests.length > 2 ? [further] : [])],
+    notes: usage?.notes ?? [],
   };
 }
 
@@ -196,10 +193,8 @@ function isRepeatable({ process, sent, received }: SetupRequest): boolean {
   return process >= 0 && !sent.startsWith(http2Preface) && (!isHttp(sent) || /^\S+ [25]/.test(received));
 }
 
-/** Padding is counted, so that what follows it fits. */
 function excerpt(bytes: string): string {
-  const counted = (run: string): string => `<${run.length} NULs>`;
-  return JSON.stringify(bytes.replaceAll(/\0{4,}/g, counted).slice(0, 100));
+  return JSON.stringify(bytes.slice(0, 100));
 }
 
 /** Undefined if the trial has another way to a mapping. Throws ProgramError if other client commands would help. */

@@ -39,9 +39,7 @@ export function launchOf(server: Server, stage: Stage): Launch {
   const compiled = goProgram(server, subfolder);
   const [program = '', ...args] = withoutConsoleScript(server.words);
   const executable = compiled?.output ?? executableOf(program, server, stage);
-  const variables = Object.entries((compiled?.parent ?? server).env).filter(
-    ([name, value]) => !incidental.test(name) && stage.env[name] !== value,
-  );
+  const variables = ownVariables(compiled?.parent ?? server, stage);
   const named = [executable, ...args, ...variables.map(([, value]) => value)].map((word) =>
     resolve(directory, word.replace(/^-[\w.-]+=/, '')),
   );
@@ -61,6 +59,10 @@ export function launchOf(server: Server, stage: Stage): Launch {
     compile: compiled === undefined ? [] : [compiled.script],
     arrange: folders.map((folder) => `mkdir -p ${shellQuote(`./${folder}`)}`),
   };
+}
+
+function ownVariables({ env }: Invocation, stage: Stage): readonly (readonly [string, string])[] {
+  return Object.entries(env).filter(([name, value]) => !incidental.test(name) && stage.env[name] !== value);
 }
 
 /** The path as the demonstration saw it. */
@@ -160,16 +162,12 @@ function preparedFolders(named: readonly string[], server: Server, stage: Stage)
 }
 
 /** The files outside its folder that a process writes to, although its command does not name them. */
-export function fixedFilesOf({ files, words, env }: Server, stage: Stage): readonly string[] {
-  const own = Object.entries(env).filter(
-    ([name, value]) => !incidental.test(name) && stage.env[name] !== value,
-  );
-  const named = [...words, ...own.map(([, value]) => value)].flatMap(
-    (text) => text.match(absolutePath) ?? [],
-  );
+export function fixedFilesOf(server: Server, stage: Stage): readonly string[] {
+  const values = ownVariables(server, stage).map(([, value]) => value);
+  const named = [...server.words, ...values].flatMap((text) => text.match(absolutePath) ?? []);
   // A node's home is its data folder.
   const moved = [stage.folder, stage.env['HOME'] ?? stage.folder, ...named];
-  return files
+  return server.files
     .filter((file) => !/^\/(dev|proc|sys)\/|\/hsperfdata_| \(deleted\)$/.test(file))
     .filter((file) => !moved.some((path) => file.startsWith(path)));
 }

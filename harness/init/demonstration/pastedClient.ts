@@ -78,15 +78,11 @@ export function publishedPorts({ manifest, settings, published = [] }: Draft): r
 export async function watchClient(
   settings: RunSettings,
   request: PastedClientRequest,
-  { signal, runOnHost }: Omit<StartContext, 'folder'>,
+  context: StartContext,
 ): Promise<ClientRecord> {
-  const { folder, published, mayDownload, isSandboxed = false } = request;
+  const { folder, published, isSandboxed = false } = request;
   const { target, config } = await planTest(settings);
-  const system = await target.start(config, {
-    folder,
-    signal,
-    runOnHost: mayDownload ? runOnHost : undefined,
-  });
+  const system = await target.start(config, context);
   try {
     const { cluster } = system;
     for (const [at, node] of cluster.nodes.entries()) {
@@ -100,7 +96,7 @@ export async function watchClient(
     const setting = { ...request, folder: workingCopyOf({}, folder, cluster.nodes[0]!) };
     const prefix = isSandboxed ? await openSandbox(setting) : [];
     const servers = published.map((port) => ({ listeners: [{ host, port }] }));
-    return await recordClient({ ...setting, prefix }, servers, [], signal);
+    return await recordClient({ ...setting, prefix }, servers, [], context.signal);
   } finally {
     await system.close();
   }

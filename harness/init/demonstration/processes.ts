@@ -1,7 +1,8 @@
-/** Reads the processes and TCP sockets of this process's namespaces from /proc. See proc(5). */
+/** Reads the processes of this process's namespaces from /proc. See proc(5). */
 import { lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { orElse } from '../../base/orElse.ts';
-import type { Invocation, Listener } from '../../contract/demonstration.ts';
+import type { Invocation } from '../../contract/demonstration.ts';
+import { processIds } from '../../runtime/platform.ts';
 
 export interface Process {
   readonly pid: number;
@@ -14,12 +15,6 @@ export interface Process {
   readonly startedMs: number;
 }
 
-export interface TcpSocket extends Listener {
-  /** What a descriptor of it links to. */
-  readonly link: string;
-  readonly listens: boolean;
-}
-
 const tickMs = 10;
 
 /** Empty if the process has ended. */
@@ -30,8 +25,7 @@ function read(path: string): string {
 /** The living processes, oldest first, since a new namespace counts them from 1. */
 export function processes(): readonly Process[] {
   const bootMs = Date.now() - 1000 * Number.parseFloat(read('uptime'));
-  const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
-  return pids
+  return processIds()
     .sort((one, other) => one - other)
     .flatMap((pid) => {
       const [, name, rest = ''] = /\((.*)\) (.*)/s.exec(read(`${pid}/stat`)) ?? [];
@@ -67,20 +61,4 @@ export function writableBy(pid: number): readonly string[] {
 export function isFed(pid: number): boolean {
   const input = orElse(() => statSync(`/proc/${pid}/fd/0`), undefined);
   return input !== undefined && (input.isFIFO() || input.isFile());
-}
-
-export function tcpSockets(): readonly TcpSocket[] {
-  const rows = ['net/tcp', 'net/tcp6'].flatMap((table) => read(table).trim().split('\n').slice(1));
-  return rows.map((row) => {
-    const fields = row.trim().split(/\s+/);
-    const [address = '', port = ''] = fields[1]!.split(':');
-    const host = Buffer.from(address.slice(-8), 'hex').reverse().join('.');
-    return {
-      // The namespace has only loopback addresses, so any other is a wildcard.
-      host: host.startsWith('127.') ? host : '127.0.0.1',
-      port: Number.parseInt(port, 16),
-      link: `socket:[${fields[9]}]`,
-      listens: fields[3] === '0A',
-    };
-  });
 }

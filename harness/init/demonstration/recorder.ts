@@ -6,7 +6,8 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import type { Conversation, Listener } from '../../contract/demonstration.ts';
-import { processes, tcpSockets, writableBy } from './processes.ts';
+import { socketInodes, tcpSockets, type TcpSocket } from '../../runtime/platform.ts';
+import { processes } from './processes.ts';
 
 /** Connections from this address are not redirected. */
 const relayAddress = '127.77.0.1';
@@ -105,11 +106,10 @@ export class Recorder {
 
   /** A client still has its socket, since nothing has been relayed yet. */
   private isClient({ remotePort }: Socket): boolean {
-    const links = processes()
-      .filter(({ session }) => session === this.session)
-      .flatMap(({ pid }) => writableBy(pid));
-    return (
-      links.length > 0 && tcpSockets().some(({ port, link }) => port === remotePort && links.includes(link))
+    const own = processes().flatMap(({ pid, session }) =>
+      session === this.session ? socketInodes(pid) : [],
     );
+    const isCaller = ({ port, inode = '' }: TcpSocket): boolean => port === remotePort && own.includes(inode);
+    return own.length > 0 && (tcpSockets() ?? []).some(isCaller);
   }
 }

@@ -3,10 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Conversation, Listener } from '../../contract/demonstration.ts';
 import type { Call, Calls, Entry, Replay, Sample } from '../../contract/replay.ts';
 import { http2Preface } from '../protocol.ts';
-import { commandCalls } from './commands.ts';
 import { exchange, type Exchange } from './exchange.ts';
 import { hasShape, printsMissing, reportsFailure, shapesOf } from './shapes.ts';
-import { bytesOf, callsOf, entriesIn, pairIn } from './templates.ts';
+import { bytesOf, callsOf, entriesIn, pairIn, wordsIn } from './templates.ts';
 
 export interface Recording {
   readonly commands: readonly string[];
@@ -30,28 +29,21 @@ export async function learnReplay(recording: Recording, signal: AbortSignal): Pr
   if (conversations.length === 0 || conversations.some(({ sent }) => sent.startsWith(http2Preface)))
     return undefined;
   const sampler = new Sampler();
-  return (await learnBytes(recording, sampler, signal)) ?? learnCommands(recording, sampler, signal);
-}
-
-async function learnBytes(
-  { commands, takes, servers }: Recording,
-  sampler: Sampler,
-  signal: AbortSignal,
-): Promise<Replay | undefined> {
-  const conversations = takes.at(-1)!;
+  const { takes, commands, servers } = recording;
   for (const entry of entriesIn(conversations, commands).slice(0, guessesMax)) {
-    const pair = pairIn({ ...entry, conversations });
-    const calls = callsOf({ ...entry, conversations: takes[0]! }, { ...entry, conversations });
+    const [pair, calls] = [pairIn(conversations, entry), callsOf(takes, entry)];
     if (pair === undefined || calls === undefined || signal.aborted) continue;
     const nodes = counterpartsOf(pair.write.conversation, servers);
     const replay = await sampler.sample(calls, entry, { nodes, reader: pair.read.conversation, exchange });
     if (replay === undefined) continue;
     const distinct = replay.refused.filter(({ reply }) => replay.written.every((one) => one.reply !== reply));
-    return isUsable(replay, distinct) ? replay : undefined;
+    if (isUsable(replay, distinct)) return replay;
+    break;
   }
-  return undefined;
+  return learnCommands(recording, sampler, signal);
 }
 
+/** Takes the commands for the requests, and their output for the replies. */
 async function learnCommands(
   recording: Recording,
   sampler: Sampler,
@@ -59,7 +51,15 @@ async function learnCommands(
 ): Promise<Replay | undefined> {
   const { commands, takes, servers, printed } = recording;
   const conversations = takes.at(-1)!;
-  const sent = conversations.map((conversation) => conversation.sent).join('');
+  // As in `./kv put a 7; ./kv get a`.
+  const steps = commands.length === 1 ? commands[0]!.split(/; | && (?=[^&]*$)/) : commands;
+  const typed = steps.map((sent) => ({
+    host: '',
+    port: 0,
+    sent: '',
+    received: '',
+    turns: [{ sent, received: printed }],
+  }));
   let showsKey = false;
   const way: Way = {
     nodes: counterpartsOf(conversations[0]!, servers),
@@ -70,8 +70,10 @@ async function learnCommands(
       return { greeting: '', reply: ran.reply };
     },
   };
-  for (const [entry, calls] of commandCalls(commands, printed, sent).slice(0, guessesMax)) {
-    const replay = signal.aborted ? undefined : await sampler.sample(calls, entry, way);
+  const entries = entriesIn(typed, commands).filter(({ value }) => wordsIn(printed).includes(value));
+  for (const entry of entries.slice(0, guessesMax)) {
+    const calls = signal.aborted ? undefined : callsOf([typed, typed], entry);
+    const replay = calls && (await sampler.sample(calls, entry, way));
     if (replay === undefined) continue;
     // A client may print the same whatever the server says.
     if (!isUsable(replay, replay.refused)) return undefined;

@@ -3,8 +3,9 @@
  * stays literal unless it varied or names a node or a position, since any other may be a status. Pure.
  */
 import type { Sample } from '../../contract/replay.ts';
-import { isText, marks } from './templates.ts';
 
+/** Outside Latin-1, so no recorded byte equals them. */
+const marks = { key: '\u{100}', value: '\u{101}' };
 const anyNumber = String.raw`\d+`;
 /** A name, an address or a hash. It has a digit and no sign, so it is neither `ERROR` nor `-1`. */
 const anyName = String.raw`(?=[\w.-]*\d)\w[\w.-]*`;
@@ -77,7 +78,6 @@ export function hasShape(shapes: readonly string[], { key, value, reply }: Sampl
 
 /** Where a greeting, or the reply to a login, ends. Its text may differ between nodes. */
 export function endOf(reply: string): string {
-  if (reply === '' || !isText(reply)) return `^[^]{${reply.length}}`;
   const lines = reply.split('\n');
   const prompt = lines.at(-1) === '' ? '' : `.*${literal(lines.at(-1)!.slice(-2))}`;
   return `^(?:[^\\n]*\\n){${lines.length - 1}}${prompt}`;

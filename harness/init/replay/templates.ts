@@ -2,31 +2,19 @@
 import type { Conversation } from '../../contract/demonstration.ts';
 import type { Call, Calls, Entry, Part, Turn } from '../../contract/replay.ts';
 
-/** One run of the client's commands, with the key and the value that it is supposed to have used. */
-export interface Take extends Entry {
-  readonly conversations: readonly Conversation[];
-}
-
 interface Request extends Turn {
   readonly before: readonly Turn[];
   readonly conversation: Conversation;
 }
 
-const wordPattern = /\w+(?:[.-]\w+)*/g;
+/** A word, or an escape of printf that must not join the word after it. */
+const token = /(\\[rnt]|\w+(?:[.-]\w+)*)/;
 const requestsMax = 20;
 const requestBytesMax = 2000;
-/** Outside Latin-1, so no recorded byte equals them. */
-export const marks = { key: '\u{100}', value: '\u{101}' } as const;
-/** With a fixed expiry or timestamp, a correct program would seem to lose writes. */
-export const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
 const fieldName = /^(key|value|val|op|cmd|command|type|action|method|args|params|set|put|get|write|read)$/i;
 
-export function isText(bytes: string): boolean {
-  return /^[\t\r\n -~\u0100\u0101]*$/.test(bytes) || !/[^\P{Cc}\s]|\uFFFD/u.test(decoded(bytes));
-}
-
-function decoded(bytes: string): string {
-  return Buffer.from(bytes.replaceAll(/[\u0100\u0101]/g, ''), 'latin1').toString();
+function isText(bytes: string): boolean {
+  return !/[^\P{Cc}\s]|\uFFFD/u.test(Buffer.from(bytes, 'latin1').toString());
 }
 
 export function isHttp(bytes: string): boolean {
@@ -60,7 +48,7 @@ function requestsIn(conversations: readonly Conversation[]): readonly Request[] 
 }
 
 export function wordsIn(text: string): readonly string[] {
-  return [...new Set(text.match(wordPattern))];
+  return [...new Set(text.split(token).filter((piece) => /^\w/.test(piece)))];
 }
 
 /** In binary data, the byte beside a word may happen to be a letter. A short word may occur anywhere by chance. */
@@ -69,12 +57,12 @@ function has(bytes: string, word: string): boolean {
   return wordsIn(bytes).includes(word) || (isLong && !isText(bytes) && bytes.includes(word));
 }
 
-/** The words that may be the key and the value, likeliest first. A write shares only its key with a later read. */
+/** The words that may be the key and the value, likeliest first. A later read shares the key, which the value usually follows. */
 export function entriesIn(
   conversations: readonly Conversation[],
   commands: readonly string[],
 ): readonly Entry[] {
-  const typed = wordsIn(commands.join(' ').replaceAll(/\\[rn]/g, ' '));
+  const typed = wordsIn(commands.join(' '));
   const scoreOf = (word: string): number => 2 * Number(typed.includes(word)) - Number(fieldName.test(word));
   const requests = requestsIn(conversations);
   const scored = requests.flatMap((write, at) =>
@@ -86,23 +74,13 @@ export function entriesIn(
       return keys.flatMap((key) =>
         values.map((value) => {
           const score = scoreOf(key) + scoreOf(value) + Number(has(read.received, value));
-          return { key, value, score };
+          return { key, value, score, distance: Math.abs(words.indexOf(key) - 1 - words.indexOf(value)) };
         }),
       );
     }),
   );
-  const ranked = scored.toSorted((one, other) => other.score - one.score);
+  const ranked = scored.toSorted((one, other) => other.score - one.score || one.distance - other.distance);
   return [...new Map(ranked.map(({ key, value }) => [`${key} ${value}`, { key, value }])).values()];
-}
-
-/** The different requests that name the likeliest key, without the headers of HTTP. */
-export function requestsAboutKey(
-  conversations: readonly Conversation[],
-  commands: readonly string[],
-): readonly string[] {
-  const [entry] = entriesIn(conversations, commands);
-  const requests = requestsIn(conversations).map(({ sent }) => sent.replace(/ HTTP\/1[^]*?\r\n\r\n/, ' '));
-  return [...new Set(requests.filter((sent) => entry !== undefined && has(sent, entry.key)))];
 }
 
 /** Whether a reply had a word that only an earlier request sent, as when a write was read back. */
@@ -116,8 +94,11 @@ export function returnsValue(conversations: readonly Conversation[]): boolean {
 }
 
 /** The last write and the last read, since a client may have been redirected before. */
-export function pairIn({ conversations, key, value }: Take): Record<keyof Calls, Request> | undefined {
-  const requests = requestsIn(conversations).filter(({ sent }) => has(sent, key));
+export function pairIn(
+  take: readonly Conversation[],
+  { key, value }: Entry,
+): Record<keyof Calls, Request> | undefined {
+  const requests = requestsIn(take).filter(({ sent }) => has(sent, key));
   // A cas has the value too, but is longer.
   const length = requests.find(({ sent }) => has(sent, value))?.sent.length;
   const at = requests.findLastIndex(({ sent }) => has(sent, value) && sent.length === length);
@@ -126,46 +107,43 @@ export function pairIn({ conversations, key, value }: Take): Record<keyof Calls,
   return at < 0 || read === undefined ? undefined : { write: requests[at]!, read };
 }
 
-/** Undefined if the takes are not text, have a fixed time, or differ, as in an id that only the client can make. */
-export function callsOf(one: Take, other: Take): Calls | undefined {
-  const [first, second] = [pairIn(one), pairIn(other)];
+/** Undefined if the two takes are not text, have a fixed time, or differ, as in an id that only the client can make. */
+export function callsOf(takes: readonly (readonly Conversation[])[], entry: Entry): Calls | undefined {
+  const [first, second] = takes.map((take) => pairIn(take, entry));
   if (first === undefined || second === undefined) return undefined;
   const [write, read] = (['write', 'read'] as const).map((kind): Call | undefined => {
     const { sent, before, conversation } = second[kind];
     if (!isHttp(sent) && !isText(conversation.sent + conversation.received)) return undefined;
-    if (sent !== first[kind].sent || fixedTime.test(withMarks(sent, other))) return undefined;
-    const opening = before.filter((turn) => !has(turn.sent, other.key));
-    return { opening, request: partsOf(sent, other), halfCloses: conversation.halfCloses === true };
+    const request = partsOf(sent, entry);
+    if (sent !== first[kind].sent || hasFixedTime(request)) return undefined;
+    const opening = before.filter((turn) => !has(turn.sent, entry.key));
+    return { opening, request, halfCloses: conversation.halfCloses === true };
   });
   return write && read && { write, read };
 }
 
-function withMarks(bytes: string, { key, value }: Entry): string {
-  return bytes.replaceAll(wordPattern, (word) =>
-    word === key ? marks.key : word === value ? marks.value : word,
-  );
+/** With a fixed expiry or timestamp, a correct program would seem to lose writes. */
+function hasFixedTime(parts: readonly Part[]): boolean {
+  const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
+  return parts.some((part) => part.kind === 'bytes' && fixedTime.test(part.bytes));
 }
 
-function partsOf(bytes: string, entry: Entry): readonly Part[] {
-  const tokens = withMarks(bytes, entry).match(/\d+|[^]/g) ?? [];
+/** Splits a request or a command at its key and its value. */
+function partsOf(text: string, entry: Entry): readonly Part[] {
   const parts: Part[] = [];
-  for (const [at, token] of tokens.entries()) {
-    const part = partOf(token, tokens.slice(at + 1, at + 4).join(''), entry);
-    const last = parts.at(-1);
-    if (part.kind !== 'bytes' || last?.kind !== 'bytes') parts.push(part);
-    else parts[parts.length - 1] = { kind: 'bytes', bytes: last.bytes + part.bytes };
+  let bytes = '';
+  for (const piece of text.split(token)) {
+    const kind = (['key', 'value'] as const).find((field) => entry[field] === piece);
+    if (kind !== undefined) {
+      // RESP, memcached and netstrings put a length right before its field.
+      const length = new RegExp(`(?<!\\d)${piece.length}(\r?\n|:)$`).exec(bytes);
+      if (length)
+        parts.push({ kind: 'bytes', bytes: bytes.slice(0, length.index) }, { kind: 'length', of: kind });
+      parts.push({ kind: 'bytes', bytes: length?.[1] ?? bytes }, { kind });
+    }
+    bytes = kind === undefined ? bytes + piece : '';
   }
-  return parts;
-}
-
-function partOf(token: string, following: string, entry: Entry): Part {
-  for (const kind of ['key', 'value'] as const) {
-    if (token === marks[kind]) return { kind };
-    // RESP, memcached and netstrings put a length right before its field.
-    const precedes = new RegExp(`^(\r?\n|:)${marks[kind]}`).test(following);
-    if (precedes && token === String(entry[kind].length)) return { kind: 'length', of: kind };
-  }
-  return { kind: 'bytes', bytes: token };
+  return [...parts, { kind: 'bytes', bytes }];
 }
 
 export function bytesOf(parts: readonly Part[], entry: Entry): string {

@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { nodeId } from '../../../harness/base/ids.ts';
 import { fieldsOf, type Json } from '../../../harness/base/json.ts';
 import { crdtProfile } from '../../../harness/client/profiles/crdt.ts';
+import { namedProfiles } from '../../../harness/client/profiles/index.ts';
 import type { WireRequest } from '../../../harness/contract/wire.ts';
 import { builtInApis, builtInsFor } from '../../../harness/init/builtInApis.ts';
 import type { Draft } from '../../../harness/init/draft.ts';
-import { counterSample, losesData } from '../../../harness/init/durability.ts';
+import { counterSample, firstSample, losesData } from '../../../harness/init/durability.ts';
 import { Prober } from '../../../harness/init/prober.ts';
 import { supportOf } from '../../../harness/init/recognition.ts';
 import type { NodeClient } from '../../../harness/runtime/process/nodeClient.ts';
@@ -105,6 +106,16 @@ describe("init's trial of a counter", () => {
       const sample = await counterSample(prober, crdtProfile, 0);
       assert.equal(await losesData(cluster, prober, sample, 0), !isDurable);
     });
+
+  it('or of a store shows no loss while all reads fail', async () => {
+    let isBack = false;
+    const get: Handler = (request, data) => (isBack ? [500, 'no tail'] : read(request, data));
+    const { cluster, prober } = programWith({ client_write: write, client_read: get });
+    const sample = await firstSample(prober, { ...namedProfiles['quorum']!, isForeign: true }, 0);
+    assert(sample !== undefined);
+    isBack = true;
+    assert.equal(typeof (await losesData(cluster, prober, sample, 0)), 'object');
+  }).timeout(20_000);
 
   it('shows nothing about its value if it does not restart', async () => {
     const { cluster, prober } = programWith({ increment, value: count }, false);

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { interpolate, lookupIn, parseEnvFile, wordsOf } from '../../../harness/init/compose/variables.ts';
-import { composeFileIn, draftOf, type Draft } from '../../../harness/init/draft.ts';
+import { composeFileIn } from '../../../harness/init/compose/services.ts';
+import { draftOf, type Draft } from '../../../harness/init/draft.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { english } from '../../english.ts';
 
@@ -12,13 +13,13 @@ const two = 'services:\n  a: { build: . }\n  b: { build: . }\n';
 describe('init reads a compose file', () => {
   const folder = temporaryFolder();
 
-  function draft(files: Readonly<Record<string, string>>): Draft {
+  function draft(files: Readonly<Record<string, string>>, client: readonly string[] = []): Draft {
     const root = mkdtempSync(join(folder(), 'project-'));
     for (const [name, text] of Object.entries({ Dockerfile: python, 'node.py': '', ...files })) {
       mkdirSync(dirname(join(root, name)), { recursive: true });
       writeFileSync(join(root, name), text);
     }
-    return draftOf(root, { compose: composeFileIn(root) ?? 'none' });
+    return draftOf(root, { compose: composeFileIn(root) ?? 'none', client });
   }
 
   it('with anchors, both forms of environment, env files, defaults and an override file', () => {
@@ -51,6 +52,13 @@ services:
       ],
       ...{ hosts: ['main', 'kv-2'], ports: [5000, 5000], startOrder: ['leader', 'nodes'] },
     });
+  });
+
+  it('and takes the services that the client dials for nodes, whatever their names', () => {
+    const services = [1, 2].map((at) => `  demo${at}: { build: ., ports: ["700${at}:7000"] }`);
+    const files = { 'compose.yaml': `services:\n${services.join('\n')}`, Dockerfile: python, 'node.py': '' };
+    assert.throws(() => draft(files), { name: 'UsageError' });
+    assert.equal(draft(files, ['nc localhost 7001']).manifest.nodes, 2);
   });
 
   it('and runs an image that copies nothing in its build context', () => {

@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { basename, join } from 'node:path';
 import type { Manifest } from '../../../harness/contract/submission.ts';
 import { conclude } from '../../../harness/init/conclusion.ts';
-import { draftManifest, draftOf } from '../../../harness/init/draft.ts';
+import { draftOf } from '../../../harness/init/draft.ts';
 import { formatJson } from '../../../harness/run/preflight/problem.ts';
 import { whyNoNamespaces } from '../../../harness/runtime/netns/machine.ts';
 import { importUserModule } from '../../../harness/runtime/userModule.ts';
@@ -299,7 +299,7 @@ describe('ordeal init', () => {
 
   it('rejects a manifest that jepsen would reject', () => {
     assert.throws(
-      () => draftManifest('x', { model: 'rafft', run: 'x {prt}' }),
+      () => draftOf('x', { model: 'rafft', run: 'x {prt}' }),
       /did you mean "raft"[^]*did you mean \{port\}/,
     );
   });

@@ -67,14 +67,14 @@ const connectedNode = `
     });
   }).listen(port, '127.0.0.1');`;
 
-/** The head accepts writes, and the tail serves reads. */
+/** The head passes writes on, and the tail serves reads. Nothing keeps a client from writing at the tail. */
 const chainNode = `
   const net = require('node:net');
   const [next, table] = [process.env.NEXT, new Map()];
   net.createServer((socket) => socket.on('error', () => {}).once('data', (line) => {
     const [verb, key, value] = String(line).trim().split(' ');
     if (verb === 'SET' && next) return net.connect(7000, next).on('error', () => socket.end('LOST\\n')).on('data', (reply) => socket.end(reply)).write(['PASS', key, value].join(' '));
-    if (verb === 'PASS') return table.set(key, value), socket.end('OK\\n');
+    if (verb === 'PASS' || verb === 'SET') return table.set(key, value), socket.end('OK\\n');
     socket.end(verb !== 'GET' || next ? 'ELSEWHERE\\n' : table.has(key) ? 'VALUE ' + table.get(key) + '\\n' : 'NONE\\n');
   })).listen(7000);`;
 
@@ -160,7 +160,7 @@ describe('ordeal init with pasted commands', function () {
     assert.equal(simulated.code, 0, simulated.stdout + simulated.stderr);
   });
 
-  it('takes a client beside a compose file, reads at the tail of a chain, and says that it learns no cas', async function () {
+  it('takes a client beside a compose file, reads at the tail of a chain, and takes no cas for the write', async function () {
     if (whyNoNamespaces() !== null) this.skip();
     write('node.cjs', chainNode);
     write('client.cjs', client.replace('7001', 'process.env.PORT'));
@@ -175,7 +175,6 @@ describe('ordeal init with pasted commands', function () {
     const use = each('--client', ...requests.map((words) => `PORT=${words}`));
     const { code, stderr } = await runCommand(['init', folder(), '--in-memory', ...use]);
     assert.equal(code, 0, stderr);
-    assert.match(stderr, /no cas or other operation: .*CAS a 1 2/);
     assert.deepEqual([manifest().client, manifest().api], ['adapter.mjs', { writes: 'leader' }]);
   });
 
@@ -185,8 +184,8 @@ describe('ordeal init with pasted commands', function () {
     write('client.cjs', menuClient);
     const use = each(
       '--client',
-      "printf 'w\\n4711\\n93\\n' | node client.cjs",
-      "printf 'r\\n4711\\n' | node client.cjs",
+      "printf 'w\\n4711\\n93\\n' | node client.cjs localhost 7001 plain",
+      "printf 'r\\n4711\\n' | node client.cjs localhost 7001 plain",
     );
     const { code, stdout, stderr } = await runCommand([
       'init',
@@ -202,6 +201,9 @@ describe('ordeal init with pasted commands', function () {
     const flags = ['--manifest', file(), '--test', 'write-and-read', '--out', join(folder(), 'runs')];
     const run = await runCommand(['jepsen', folder(), '--sandbox', ...flags]);
     assert.equal(run.code, 0, run.stdout + run.stderr);
+    // As for any other refusal, which lets a grading fall back to real processes.
+    const simulated = await runCommand(['sim', folder(), '--out', join(folder(), 'runs')]);
+    assert.match(simulated.stderr, /own client.*as real processes/);
   });
 
   const pair = [

@@ -20,7 +20,6 @@ export const initMessages = {
     en: () => 'interrupted; nothing was written',
     es: () => 'interrumpido; no se escribió nada',
   }),
-
   'init.stopping': entry({
     en: () => 'stopping',
     es: () => 'deteniendo',

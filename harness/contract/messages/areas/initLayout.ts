@@ -179,7 +179,6 @@ export const initLayoutMessages = {
     en: ({ command, ports }) => `${command} is a server, but also starts those on ${ports}`,
     es: ({ command, ports }) => `${command} es un servidor, pero también arranca los de los puertos ${ports}`,
   }),
-
   'demo.setup': entry<Texts<'request'>>({
     en: ({ request }) => `repeated once all nodes listen: ${request}`,
     es: ({ request }) => `se repite cuando todos los nodos escuchan: ${request}`,
@@ -260,12 +259,6 @@ export const initLayoutMessages = {
       `the start commands made ${file}, which a node needs. Pass a command that makes it in the program's folder as --build`,
     es: ({ file }) =>
       `los comandos de arranque crearon ${file}, que un nodo necesita. Indica con --build un comando que lo cree en la carpeta del programa`,
-  }),
-  'demo.further-requests': entry<Texts<'requests'>>({
-    en: ({ requests }) =>
-      `init learns only a write and a read from these requests, and no cas or other operation: ${requests}. To test one, add it to "api" or to the adapter`,
-    es: ({ requests }) =>
-      `de estas solicitudes, init solo aprende una escritura y una lectura, y no un cas ni otra operación: ${requests}. Para probar una, añádela a "api" o al adaptador`,
   }),
   'demo.headers': entry<Texts<'names'>>({
     en: ({ names }) => `first tried without these headers, which only an adapter can send: ${names}`,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { createServer, type AddressInfo, type Server } from 'node:net';
+import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { ClientCommand } from '../../../../harness/contract/adapter.ts';
 import { isLinux } from '../../../../harness/runtime/platform.ts';
 import { runClientCommand } from '../../../../harness/targets/submission/clientCommand.ts';
@@ -9,6 +9,7 @@ describe("a program's own client", function () {
   this.timeout(30_000);
   const host = '127.0.0.1';
   const servers: Server[] = [];
+  const write = { mark: 'pear', once: true };
   let dialled = 0;
 
   async function listening(server: Server): Promise<number> {
@@ -35,7 +36,7 @@ describe("a program's own client", function () {
   function run(
     port: number,
     command: string,
-    mark?: ClientCommand['once'],
+    fields: Pick<ClientCommand, 'mark' | 'once'> = {},
     limitMs = 20_000,
   ): Promise<string> {
     const setting = {
@@ -45,7 +46,7 @@ describe("a program's own client", function () {
       prefix: [],
       limitMs,
     };
-    return runClientCommand({ command, addresses: [`${host}:${dialled}`], once: mark }, setting);
+    return runClientCommand({ command, addresses: [`${host}:${dialled}`], ...fields }, setting);
   }
 
   before(async function () {
@@ -59,27 +60,66 @@ describe("a program's own client", function () {
   it('reaches the node of its operation, while others dial the same address', async () => {
     const nodes = await Promise.all(['a', 'b', 'c'].map(nodeWith));
     const replies = await Promise.all(nodes.map(({ port }) => run(port, ask('GET pear'))));
-    assert.deepEqual(replies, ['exit 0\na', 'exit 0\nb', 'exit 0\nc']);
+    assert.deepEqual(replies, ['exit 0 []\na', 'exit 0 []\nb', 'exit 0 []\nc']);
   });
 
-  for (const mark of ['pear', true] as const)
+  for (const mark of ['pear', undefined])
     it(`gets a write through only once, with ${mark} as its mark`, async () => {
       const { port, requests } = await nodeWith('OK');
-      await assert.rejects(run(port, `${ask('SET pear 1')}; ${ask('SET pear 1')}`, mark), /repeat/);
+      await assert.rejects(
+        run(port, `${ask('SET pear 1')}; ${ask('SET pear 1')}`, { mark, once: true }),
+        /repeat/,
+      );
       assert.deepEqual(requests, ['SET pear 1\n']);
     });
 
+  /** Says each line on one connection, and waits for a reply after each. */
+  const converse = (...lines: readonly string[]): string =>
+    `exec 3<>/dev/tcp/${host}/${dialled}; ${lines.map((line) => `echo ${line} >&3; read -r <&3;`).join(' ')}`;
+
+  async function nodeThat(respond: (socket: Socket, line: string) => void): Promise<number> {
+    const server = createServer((socket) =>
+      socket.on('error', () => undefined).on('data', (line) => respond(socket, String(line))),
+    );
+    servers.push(server);
+    return listening(server);
+  }
+
+  it('cannot send a write again on the same connection, even if no mark shows it', async () => {
+    const lines: string[] = [];
+    const port = await nodeThat((socket, line) => socket.write(`${lines.push(line)}\n`));
+    await assert.rejects(run(port, converse('HELLO', 'SET pear 1', 'SET pear 1'), { once: true }), /repeat/);
+    assert.deepEqual(lines, ['HELLO\n', 'SET pear 1\n']);
+  });
+
+  it('is not believed if only its greeting got a response, but needs none to its farewell', async () => {
+    const port = await nodeThat((socket, line) => (line === 'HELLO\n' ? socket.write('HI\n') : socket.end()));
+    await assert.rejects(run(port, `${converse('HELLO', 'GET pear')} echo not found`), /did not respond/);
+    const polite = await nodeThat((socket, line) => (line === 'BYE\n' ? socket.end() : socket.write('7\n')));
+    assert.equal(
+      await run(polite, `${converse('GET pear', 'BYE')} echo 7`, { mark: 'pear' }),
+      'exit 0 []\n7\n',
+    );
+  });
+
+  it('does not make a refusal look like a missing key', async () => {
+    const command = `${ask('GET pear')} >/dev/null; echo not found`;
+    const [missing, refusal] = [await nodeWith('NotFound'), await nodeWith('ErrNoQuorum')];
+    assert.equal(await run(missing.port, command), 'exit 0 [found]\nnot found\n');
+    assert.equal(await run(refusal.port, command), 'exit 0 [err quorum]\nnot found\n');
+  });
+
   it('may ask for the leader first', async () => {
     const { port } = await nodeWith('OK');
-    assert.equal(await run(port, `${ask('LEADER')}; ${ask('SET pear 1')}`, 'pear'), 'exit 0\nOKOK');
+    assert.equal(await run(port, `${ask('LEADER')}; ${ask('SET pear 1')}`, write), 'exit 0 []\nOKOK');
   });
 
   it('is not believed without a response, or if it does not end', async () => {
     const { port } = await nodeWith('');
-    await assert.rejects(run(port, `${ask('SET pear 1')}; echo OK`, 'pear'), {
+    await assert.rejects(run(port, `${ask('SET pear 1')}; echo OK`, write), {
       name: 'Error',
       message: /did not respond/,
     });
-    await assert.rejects(run(port, 'sleep 60', true, 50), { name: 'Error', message: /did not finish/ });
+    await assert.rejects(run(port, 'sleep 60', write, 50), { name: 'Error', message: /did not finish/ });
   });
 });
