@@ -307,7 +307,7 @@ async function measureFaults(
   const { seed } = plan.config;
   const [load] = plan.loads;
   if (load === undefined) return;
-  const pending = all.flatMap((state) => {
+  const measurements = all.map((state) => {
     const system = systemOf(plan, state.system.subject);
     const { name } = system.subject;
     const availability = async (): Promise<void> => {
@@ -323,8 +323,13 @@ async function measureFaults(
         measure: (watched) => verdictOf(system, watched),
       });
     };
-    return [availability, guarantee];
+    return { availability, guarantee };
   });
+  // The longer ones go first, so that none is left to run alone at the end.
+  const pending = [
+    ...measurements.map(({ availability }) => availability),
+    ...measurements.map(({ guarantee }) => guarantee),
+  ];
   const nodes = Math.max(...all.map(({ system }) => system.description.roster.all.length));
   const overlaps = all.every(({ system }) => sharesMachine(plan, system));
   const lanes = overlaps ? Math.max(2, Math.floor(nodesAtOnce / nodes)) : 1;
