@@ -8,7 +8,7 @@ import { listed, share, milliseconds } from '../data/format.ts';
 import { round } from '../plots/round.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { Chart, plotHeight, plotWidth } from './chart.tsx';
-import { describeSize } from './decision/answer.ts';
+import { describeSize, withoutSize } from './decision/answer.ts';
 import { markClassOf } from './lines.tsx';
 import { paretoFront, sameMean, type Position } from './pareto.ts';
 import { PointLabels } from './pointLabels.tsx';
@@ -105,7 +105,7 @@ export function Tradeoff({ view }: { readonly view: BenchView }): JSX.Element | 
             <title>{words.point(subject.name, milliseconds(meanMs, language), share(fresh, language))}</title>
           </circle>
         ))}
-        <Names points={points} front={front} x={x} y={y} />
+        <Names size={size} points={points} front={front} x={x} y={y} />
       </Chart>
       <p class="note">{words.aboutFront(names)}</p>
     </div>
@@ -114,11 +114,13 @@ export function Tradeoff({ view }: { readonly view: BenchView }): JSX.Element | 
 
 /** Those worth choosing are always named: the recommendation, and the front with the points that tie with it. */
 function Names({
+  size,
   points,
   front,
   x,
   y,
 }: {
+  readonly size: BenchView['size'];
   readonly points: readonly Point[];
   readonly front: readonly Point[];
   readonly x: (ms: number) => number;
@@ -131,7 +133,8 @@ function Names({
   const labels = [...labelled].map((point) => {
     const { subject } = point;
     const style = { isBold: subject.isRecommended, class: markClassOf(subject) };
-    return { ...positionOf(point), ...style, text: subject.name, isRequired: required.has(point) };
+    const text = withoutSize(subject.name, size);
+    return { ...positionOf(point), ...style, text, isRequired: required.has(point) };
   });
   return <PointLabels labels={labels} dots={points.map(positionOf)} />;
 }

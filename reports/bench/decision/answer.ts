@@ -87,6 +87,12 @@ export function describeSize(
   return option === 'n' ? `n=${count}` : answerWords[language].nodes(count);
 }
 
+/** A name for a chart whose title already says the size. */
+export function withoutSize(name: string, size: DecisionData['size']): string {
+  const words = name.split(' ');
+  return words.filter((word) => size === undefined || word !== `${size.option}=${size.count}`).join(' ');
+}
+
 function withSize({ size }: DecisionData, language: Language): string {
   return size ? answerWords[language].withSize(describeSize(size, language)) : '';
 }

@@ -9,7 +9,7 @@ import { paretoFront, sameMean, type Position } from '../pareto.ts';
 import type { Language } from '../../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../../page/language.ts';
 import { answerWords } from '../words/answer.ts';
-import { describeSize, type DecisionData } from './answer.ts';
+import { describeSize, withoutSize, type DecisionData } from './answer.ts';
 import { controlWords } from '../words/control.ts';
 import type { Profile } from '../../../harness/decision/profile.ts';
 import { priced, worthChoosing } from '../../../harness/decision/ranking.ts';
@@ -88,7 +88,8 @@ export function AvailabilityChart(props: ChartProps): JSX.Element | null {
   const alternatives = worthNaming(dots, props).filter((dot) => !marked.includes(dot) && isInPlot(at(dot)));
   const labels = [...marked, ...alternatives].map((dot) => {
     const isBold = dot.name === best;
-    return { ...at(dot), text: dot.name, isBold, isRequired: true, class: isBold ? 'chosen' : '' };
+    const text = withoutSize(dot.name, data.size);
+    return { ...at(dot), text, isBold, isRequired: true, class: isBold ? 'chosen' : '' };
   });
   const names = listed(
     front.map(({ name }) => name),

@@ -38,6 +38,14 @@ describe('a benchmark of several sizes', () => {
     assert.match(terminal(sizes), /^ABD, 5 nodes$.*survive 1 node failure.*survive 2 node failures/ms);
   });
 
+  it('says the size in the title of a plot, and not again at each dot', () => {
+    const plots = plotsOf(renderBench(withAnswers(withTolerances(quorumBench(1, [3, 5]))), {}));
+    for (const name of ['availability-5.svg', 'tradeoff-5.svg']) {
+      assert.match(plots.get(name)!, /: n=5<\/text>.*r=3 w=3<\/text>/);
+      assert.doesNotMatch(plots.get(name)!, /n=5 r=\d w=\d<\/text>/);
+    }
+  });
+
   it('requires that across regions too', () => {
     const { answers } = resultsFor({ nodes: '3,5', model: 'quorum', latency: 'wan:virginia,ireland,tokyo' });
     assert.match(
