@@ -53,9 +53,9 @@ header.undecided{border-top-color:var(--undecided)}
 .lead.invariant{border-left:3px solid var(--bad);padding-left:10px;margin-top:.6rem}
 .advice{margin:.7rem 0 0;max-width:105ch}
 .advice>div{display:grid;grid-template-columns:8rem 1fr;gap:0 12px;padding:2px 0}
-.errors{margin:.6rem 0;padding:6px 12px;border-left:3px solid var(--bad);background:var(--ground);max-width:105ch;overflow-wrap:anywhere}
-.errors p{margin:2px 0}
-.errors code{display:block;font-weight:650}
+.program-errors{margin:.6rem 0;padding:6px 12px;border-left:3px solid var(--bad);background:var(--ground);max-width:105ch;overflow-wrap:anywhere}
+.program-errors p{margin:2px 0}
+.program-errors code{display:block;font-weight:650}
 pre.listing{margin:.3rem 0;padding:6px 10px;background:var(--ground);border-radius:5px;font-size:13px;white-space:pre-wrap;overflow-wrap:anywhere}
 .advice ul{margin:0;padding:0}
 .advice ul li{margin-left:1.1rem}

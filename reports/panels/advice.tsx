@@ -18,7 +18,7 @@ type Shown = Row & Partial<Pick<Part, 'kind'>>;
 export function Errors({ text }: Row): JSX.Element {
   const lines = text.split('\n').filter((line) => line !== '');
   return (
-    <div class="errors">
+    <div class="program-errors">
       {lines.map((line) => {
         const [sentence = '', ...quoted] = visible(line, lineLengthMax).split(': ');
         return (

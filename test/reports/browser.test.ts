@@ -65,6 +65,13 @@ describe('a page in a browser', () => {
       assert.equal(await drawnIn(page), 500);
     });
 
+    it('keeps the commonest error of an operation on one line', async () => {
+      const { page } = await open(renderReport(small));
+      await page.evaluate(`document.querySelectorAll('details').forEach((fold) => { fold.open = true; })`);
+      const box = await page.locator('#kinds .errors span').first().boundingBox();
+      assert.ok(box && box.height < 30, `${box?.height} pixels high`);
+    });
+
     it('keeps the colours of its bars in high-contrast mode', async () => {
       const { page } = await open(renderReport(small));
       const fill = `getComputedStyle(document.querySelector('.bars.ok')).fill`;
