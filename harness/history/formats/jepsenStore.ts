@@ -13,19 +13,27 @@ export interface Store {
   readonly workload: string;
   /** Its `--consistency-models`, in Elle's names. */
   readonly models: readonly string[];
+  readonly modelsFlag: string;
+}
+
+/** The path of a file in a store folder, gzipped or not. */
+function storeFile(folder: string, name: string): string | undefined {
+  return [name, `${name}.gz`].map((one) => join(folder, one)).find((path) => existsSync(path));
 }
 
 /** The store that a history belongs to. Undefined unless the file has one of Jepsen's standard names. */
 export function storeOf(file: string): Store | undefined {
   if (!/^history\.(?:edn|txt)(?:\.gz)?$/.test(basename(file))) return undefined;
   const folder = realpathSync(dirname(file));
-  const log = join(folder, 'jepsen.log');
-  const [, command = ''] = /Command line:\s*(.*)/.exec(existsSync(log) ? headOf(log) : '') ?? [];
+  const log = storeFile(folder, 'jepsen.log');
+  const [, command = ''] = /Command line:\s*(.*)/.exec(log ? headOf(log) : '') ?? [];
   const option = (names: string): string | undefined =>
     new RegExp(` (?:${names})[ =]+(\\S+)`).exec(command)?.[1];
+  const modelsFlag = /--expected-consistency-model/.exec(command)?.[0] ?? '--consistency-models';
   return {
     workload: option('-w|--workload') ?? basename(dirname(folder)),
-    models: option('--consistency-models')?.split(',') ?? [],
+    models: option(modelsFlag)?.split(',') ?? [],
+    modelsFlag,
   };
 }
 
@@ -40,9 +48,9 @@ export function withPollResults(file: string, read: HistoryRead): HistoryRead {
     events.f[event] === poll &&
     events.type[event] === okType &&
     isDeepStrictEqual(events.values.get(events.value[event] ?? 0), [['poll']]);
-  const textFile = join(dirname(file), 'history.txt');
-  if (basename(file) !== 'history.edn' || !events.f.some((_, event) => isBare(event))) return read;
-  const text = existsSync(textFile) ? jepsenText.read(textFile).history.events : undefined;
+  if (basename(file, '.gz') !== 'history.edn' || !events.f.some((_, event) => isBare(event))) return read;
+  const textFile = storeFile(dirname(file), 'history.txt');
+  const text = textFile ? jepsenText.read(textFile).history.events : undefined;
   if (!isDeepStrictEqual([text?.type, text?.process], [events.type, events.process]) || text === undefined) {
     const warning = `${file}: some polls have no result in this file; put history.txt from the same run next to it, and Ordeal will read the results from there`;
     return { ...read, warnings: [...read.warnings, warning] };

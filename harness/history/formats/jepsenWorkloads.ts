@@ -5,12 +5,14 @@
  * Sources: maelstrom.workload.*, maelstrom.core, jepsen.checker.
  */
 import { guarantees } from '../../contract/guarantee.ts';
-import { fieldsOf } from '../../base/json.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
+import { elementsIn, registerValueIn } from '../../specs/maelstromResults.ts';
 import { nemesisProcess, okType, type Events } from '../columns/events.ts';
 import { History } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';
 import type { HistoryRead } from './format.ts';
-import { storeOf, withPollResults } from './jepsenStore.ts';
+import { storeOf, withPollResults, type Store } from './jepsenStore.ts';
+import { isTransaction } from './transactions.ts';
 
 /** Maelstrom's eventually consistent workloads. */
 const eventual: ReadonlySet<string> = new Set(['broadcast', 'g-set', 'g-counter', 'pn-counter']);
@@ -21,12 +23,14 @@ export function withWorkloadConventions(file: string, given: HistoryRead): Histo
   const store = storeOf(file);
   let { events } = read.history;
   const has = (f: string): boolean => events.fNames.find(f) !== noName;
-  if (has('echo')) events = withEchoPayloads(events);
+  if (has('echo')) events = withResults(events, 'echo', echoIn);
+  if (has('broadcast') || store?.workload === 'g-set') events = withResults(events, 'read', elementsIn);
+  if (store?.workload === 'txn-rw-register') events = withResults(events, 'txn', registersIn);
   const isEventual =
     has('broadcast') ||
     (has('add') && (events.finalReads !== undefined || eventual.has(store?.workload ?? '')));
   if (isEventual && events.finalReads === undefined) events = withFinalReadsMarked(events);
-  const claim = isEventual ? eventualClaim : claimOf(store?.models ?? []);
+  const claim = isEventual ? eventualClaim : store && claimOf(store);
   return {
     ...read,
     history: events === read.history.events ? read.history : new History(events, read.history.reading),
@@ -42,25 +46,35 @@ const eventualClaim: HistoryRead['claim'] = {
     'pass --guarantee linearizable to forbid all stale reads',
 };
 
-function claimOf(models: readonly string[]): HistoryRead['claim'] {
+function claimOf({ models, modelsFlag }: Store): HistoryRead['claim'] {
   if (models.length === 0) return undefined;
   const names = models.map((model) => (model === 'strong-serializable' ? 'strict-serializable' : model));
   const levels = guarantees.filter((level) => names.includes(level));
-  const option = `the run was started with --consistency-models ${models.join(',')}`;
+  const option = `the run was started with ${modelsFlag} ${models.join(',')}`;
   return levels.length === new Set(names).size
     ? { levels, reason: `${option}, so Ordeal checks the same guarantees by default` }
     : { levels: [], reason: `${option}, which Ordeal cannot check; choose a guarantee with --guarantee` };
 }
 
-/** Maelstrom records the whole `echo_ok` message, whose `echo` field is the response. */
-function withEchoPayloads(events: Events): Events {
-  const { type, values } = events;
+/** Replaces the results of an operation, except those that `read` cannot read. */
+function withResults(events: Events, name: string, read: (result: Json) => Json | undefined): Events {
+  const { type, f, values, fNames } = events;
+  const wanted = fNames.find(name);
   const value = events.value.map((id, event) => {
-    const { type: message, echo = null } = fieldsOf(type[event] === okType ? values.get(id) : null);
-    return message === 'echo_ok' ? values.idOf(echo) : id;
+    const result = type[event] === okType && f[event] === wanted ? read(values.get(id)) : undefined;
+    return result === undefined ? id : values.idOf(result);
   });
   return { ...events, value };
 }
+
+/** Maelstrom records the whole `echo_ok` message, whose `echo` field is the response. */
+function echoIn(result: Json): Json | undefined {
+  const { type, echo = null } = fieldsOf(result);
+  return type === 'echo_ok' ? echo : undefined;
+}
+
+const registersIn = (txn: Json): Json =>
+  isTransaction(txn) ? txn.map(([f, key, value]) => [f, key, registerValueIn(f, value)]) : txn;
 
 /** Maelstrom waits ten seconds before its final reads. */
 const recoveryNs = 9.9e9;

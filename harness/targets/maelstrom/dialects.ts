@@ -7,7 +7,7 @@ import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import { applies } from '../../contract/revisions.ts';
 import { plainText } from '../../text/exactJson.ts';
-import { canonicalText } from '../../runtime/switchboard/services/requests.ts';
+import { elementsIn, registerValueIn } from '../../specs/maelstromResults.ts';
 import { shapes, type ResponseSchema, type Shape } from './schemas.ts';
 
 /** The message format for one action. */
@@ -79,12 +79,6 @@ function entryFor(logs: Json = null, { key }: JsonObject): Json | undefined {
 
 const atOffset = ({ key, offset = null }: JsonObject): JsonObject => ({ offsets: { [logOf(key)]: offset } });
 
-/** Removes duplicates: some programs list a value once for each time they received it. */
-function elementsIn(list: Json | undefined): Json | undefined {
-  if (!Array.isArray(list)) return list === null ? [] : undefined;
-  return [...new Map((list as readonly Json[]).map((element) => [canonicalText(element), element])).values()];
-}
-
 const increment: MessageTemplate = { type: 'add', request: ({ amount = 0 }) => ({ delta: amount }) };
 const readCounter: MessageTemplate = { type: 'read', result: 'value', shape: shapes.integer };
 
@@ -93,8 +87,7 @@ function nameOfKey(returned: Json, requested: Json = returned): Json {
   return plainText(returned) === plainText(numberOf(requested)) ? requested : returned;
 }
 
-/** `emptyValue` is a value that, like null, means that the register was never written. */
-function transaction(shape: Shape, emptyValue?: Json): MessageTemplate {
+function transaction(shape: Shape, valueIn?: typeof registerValueIn): MessageTemplate {
   return {
     type: 'txn',
     request: ({ txn = [] }) => ({
@@ -111,7 +104,7 @@ function transaction(shape: Shape, emptyValue?: Json): MessageTemplate {
         ? (txn as readonly (readonly [string, Json, Json?])[]).map(([f, key, value = null], at) => [
             f,
             nameOfKey(key, (requested as readonly (readonly [string, Json])[])[at]?.[1]),
-            f === 'r' && value === emptyValue ? null : value,
+            valueIn ? valueIn(f, value) : value,
           ])
         : undefined,
   };
@@ -233,11 +226,10 @@ export const dialects: readonly Dialect[] = [
     claim: transactions,
     templates: { txn: transaction(shapes.listSteps) },
   },
-  // Go programs often return 0 for a register that was never written. No client writes 0.
   {
     name: 'txn-rw-register',
     workload: 'rw-register',
     claim: transactions,
-    templates: { txn: transaction(shapes.registerSteps, 0) },
+    templates: { txn: transaction(shapes.registerSteps, registerValueIn) },
   },
 ];
