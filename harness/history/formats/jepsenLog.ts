@@ -12,6 +12,8 @@ import { jepsenLines } from './jepsenLines.ts';
  */
 const operation = /\bjepsen\S{0,40}[ \t]{1,8}(?:-[ \t]{1,8})?(?=(?:\d{1,20}|:[\w-]{1,40})[ \t]{1,8}:)/;
 const logLine = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)\b/;
+/** The setup of a test can fill the head of its log. */
+const ownLine = /^(?:\d[^"\n]{0,60})?(?:INFO|WARN)\s[^"\n]{0,80}\bjepsen\.[a-z]/m;
 const example = "'INFO  jepsen.util - 3 :invoke :read nil'";
 
 /** Reads the operations of a log. `file` is used in messages. O(bytes). */
@@ -32,6 +34,7 @@ export const jepsenLog: HistoryFormat = {
   name: 'jepsen-log',
   meaning: `Jepsen's logs: ${example}`,
   readings: [{ of: 'operations', reading: defaultReading }],
-  recognises: (file, head) => operation.test(head) || (logLine.test(head) && file.endsWith('.log')),
+  recognises: (file, head) =>
+    operation.test(head) || ownLine.test(head) || (logLine.test(head) && file.endsWith('.log')),
   read: (file, onBytes) => withBytesOf(file, (source) => readJepsenLog(file, source), onBytes),
 };
