@@ -32,6 +32,8 @@ export function matrixInTable(file: string, text: string): Matrix {
     rejecting(`${file}, ${cellAt(header, left).at}`)(`expected round trips in ms, not ${quoted(corner)}`);
   const first = left + Number(hasCorner);
   const columns = header.cells.slice(first).map((_, at) => cellAt(header, first + at));
+  if (!isLabelled && body.every(({ cells }) => keys.includes(regionKey(cells.at(-1) ?? ''))))
+    rejecting(file)('the names of the rows are in the last column; move them to the first');
   if (!isLabelled && body.length !== columns.length)
     rejecting(file)(`expected a row for each of the ${columns.length} regions, found ${body.length}`);
   const start = isLabelled ? left + 1 : first;

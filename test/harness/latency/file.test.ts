@@ -75,6 +75,10 @@ describe('a file of round trips', () => {
         (error) => error instanceof UsageError && (assert.match(error.message, message), true),
       ));
 
+  it('says that the names of rows belong in the first column', () => {
+    assert.throws(() => read('a,b,from\n0,5,a\n5,0,b'), /in the last column; move them to the first/);
+  });
+
   it('reads only the chosen regions, in their order', () => {
     const chosen = read(table.replaceAll('194', '?'), 'New York,mumbai,newyork');
     assert.deepEqual(networkNamed(chosen).places, ['new york', 'mumbai', 'new york']);
