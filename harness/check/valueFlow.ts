@@ -114,7 +114,7 @@ export function readBeforeWritten(history: History, spec: SequentialSpec): numbe
   return early;
 }
 
-/** The same history with null in place of these values, wherever they are observed. */
+/** The same history with null in place of these values, wherever they are observed, or written to a register. */
 export function readingAsNull(history: History, spec: SequentialSpec, tokens: readonly Json[]): History {
   if (tokens.length === 0) return history;
   const { events, reading } = history;
@@ -123,11 +123,9 @@ export function readingAsNull(history: History, spec: SequentialSpec, tokens: re
     tokens.some((token) => sameValue(token, value)) ? null : value;
   const value = events.value.map((id, event) => {
     const [kind, given] = [kinds[events.f[event] ?? 0], events.values.get(id)];
-    if (kind === 'read') return observed(given) === null ? nullId : id;
+    if (kind === 'read' || (kind === 'write' && spec.accesses)) return observed(given) === null ? nullId : id;
     if (kind === 'cas' && Array.isArray(given))
-      return events.values.idOf(
-        (given as readonly Json[]).map((part, at) => (at === 0 ? observed(part) : part)),
-      );
+      return events.values.idOf((given as readonly Json[]).map(observed));
     if (kind !== 'txn' || !isTransaction(given)) return id;
     return events.values.idOf(
       given.map(([micro, key, one]) => [micro, key, micro === 'r' ? observed(one) : one]),

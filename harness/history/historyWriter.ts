@@ -96,3 +96,11 @@ export class HistoryFileError extends UsageError {
     this.problem = problem;
   }
 }
+
+export type RejectAt = (line: number, problem: string) => never;
+
+export function rejecting(file: string): RejectAt {
+  return (line, problem) => {
+    throw new HistoryFileError(file, line, problem);
+  };
+}

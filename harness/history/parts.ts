@@ -9,7 +9,7 @@ type Parts = Readonly<Record<string, string>>;
 /** The accepted names for each part of each operation, in lowercase letters only, most likely first. */
 const cas = {
   from: 'from expected expectedvalue expect old oldvalue compare current previous',
-  to: 'to new newvalue desired update next value',
+  to: 'to new newvalue desired update next value input',
 };
 const partsOf: Readonly<Record<string, Parts>> = {
   cas,
@@ -18,7 +18,7 @@ const partsOf: Readonly<Record<string, Parts>> = {
   transfer: {
     from: 'from source src sender fromaccount accountfrom',
     to: 'to destination dest dst target receiver recipient toaccount accountto',
-    amount: 'amount value sum quantity',
+    amount: 'amount value sum quantity input',
   },
   leader: { leader: 'leader leaderid leadername', term: 'term epoch view ballot' },
 };

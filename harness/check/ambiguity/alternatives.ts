@@ -51,9 +51,12 @@ export function* eventOrders({ recording, options }: CheckInput, valid: boolean)
 export function* statusColumns(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const { recording, options } = input;
   const column = recording.mapped?.mapping.columns.status ?? '';
-  const cells = /stat|code|outcome|result/.test(inEnglish(column))
-    ? (recording.mapped?.table.values(column) ?? [])
+  const rows = /stat|code|outcome|result/.test(inEnglish(column))
+    ? (recording.mapped?.table.lines ?? [])
     : [];
+  const written = rows.map((_, row) => recording.mapped?.table.cell(column, row));
+  // Go's `omitempty` leaves 0 out.
+  const cells = written.includes(1) && !written.includes(0) ? written.map((cell) => cell ?? 0) : written;
   const count = (status: number): number => cells.filter((cell) => cell === status).length;
   if (
     options.mapping.statuses?.[0] === undefined &&

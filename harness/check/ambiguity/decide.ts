@@ -26,6 +26,7 @@ import {
 import { outcomeFlags } from './flags.ts';
 import { uncertainOutcomes } from './outcomes.ts';
 import { relatedSpecs } from './specs.ts';
+import { omittedZeros } from './zeros.ts';
 
 /** Listed in the order in which they apply to a file, so that a later alternative can build on an earlier one. */
 const kinds: readonly Alternatives[] = [
@@ -35,6 +36,7 @@ const kinds: readonly Alternatives[] = [
   missingKeys,
   relatedSpecs,
   nullTokens,
+  omittedZeros,
   initialStates,
   uncertainOutcomes,
   clockSkew,

@@ -1,7 +1,8 @@
-/** Finds ignored true/false columns that may say whether operations took effect. */
+/** Finds true/false columns that may say whether operations took effect. */
 import type { Json } from '../../base/json.ts';
 import { isFlag, splitsBy, type Split } from '../../history/tables/flags.ts';
 import type { FlagMeaning, MappedTable } from '../../history/tables/mapping.ts';
+import { presence } from '../../history/tables/nested.ts';
 import { unknownColumns } from '../../history/tables/unmapped.ts';
 import type { CheckInput } from '../input.ts';
 import { tableOf } from '../recording.ts';
@@ -18,15 +19,24 @@ const meaningTexts: Readonly<Record<FlagMeaning, Phrase>> = {
 export function* outcomeFlags(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const { recording, options } = input;
   const { flags = {} } = options.mapping;
-  const candidatesIn = (mapped: MappedTable): string[] =>
-    unknownColumns(mapped).filter((name) => !Object.hasOwn(flags, name) && isFlag(mapped.table, name));
+  const candidatesIn = (mapped: MappedTable): string[] => {
+    // An empty status may be a refusal. So may an empty `swapped`, which only the reader of tables takes for one.
+    const { status, swapped } = mapped.mapping.columns;
+    const withRole = [status, recording.mapped ? undefined : swapped].flatMap((name) => name ?? []);
+    return [...unknownColumns(mapped), ...withRole].filter(
+      (name) => !Object.hasOwn(flags, name) && isFlag(mapped.table, name),
+    );
+  };
   const sample = tableOf(recording);
   const mapped = sample && candidatesIn(sample).length > 0 ? tableOf(recording, Infinity) : undefined;
   if (mapped === undefined) return;
   for (const name of candidatesIn(mapped)) {
     const splits = splitsBy(mapped, name);
-    for (const meaning of valid ? (['refused'] as const) : (['refused', 'info'] as const))
+    // Inside a response, a false `found` can only mean that nothing was found.
+    const isCertain = valid || presence.test(name.split('.')[1] ?? '');
+    for (const meaning of isCertain ? (['refused'] as const) : (['refused', 'info'] as const))
       for (const value of ['false', 'true'] as const) {
+        if (value === 'true' && name === mapped.mapping.columns.status) continue;
         if (!isPlausible(mapped, name, splits, value)) continue;
         const chosen = { flags: { ...flags, [name]: { [value]: meaning } } };
         yield {

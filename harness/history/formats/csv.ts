@@ -4,7 +4,7 @@
  */
 import { cellsOf, delimiters, isRule } from '../../text/spreadsheet.ts';
 import { defaultReading } from '../columns/events.ts';
-import { HistoryFileError } from '../historyWriter.ts';
+import { rejecting } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
@@ -38,9 +38,7 @@ export function readCsv(file: string, source: ByteSource, mapping?: Mapping): Hi
 }
 
 function* rowsOfTable(file: string, source: ByteSource): Generator<Row, undefined> {
-  const reject = (line: number, problem: string): never => {
-    throw new HistoryFileError(file, line, problem);
-  };
+  const reject = rejecting(file);
   const lines = linesOf(source, reject);
   const { names, delimiter, line } =
     headerIn(lines) ?? reject(1, `expected a table with a header row such as ${example}`);

@@ -14,7 +14,7 @@ import { HistoryFileError } from '../historyWriter.ts';
 import { withPossibleRevisions } from './etcdRevisions.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
-import { objectsOfJson } from './jsonValues.ts';
+import { objectsOfJson } from './json.ts';
 import { sortedByTime } from './timeOrder.ts';
 import { Unchecked } from './unchecked.ts';
 

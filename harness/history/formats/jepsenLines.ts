@@ -11,7 +11,7 @@
 import type { Json } from '../../base/json.ts';
 import { opTypes, type Reading } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';
-import { HistoryFileError } from '../historyWriter.ts';
+import { rejecting } from '../historyWriter.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { historyOfEvents } from './edn.ts';
 import { EdnCursor, ended } from './ednCursor.ts';
@@ -39,9 +39,7 @@ export function jepsenLines(
   reading?: Reading,
 ): JepsenLines {
   const seen: JepsenLines['seen'] = { operations: 0, other: undefined };
-  const reject = (line: number, problem: string): never => {
-    throw new HistoryFileError(file, line, problem);
-  };
+  const reject = rejecting(file);
   const unchecked = new Unchecked();
   const parser = new LineParser(file, example);
   for (const line of linesOf(given, reject)) {

@@ -43,21 +43,10 @@ function readObjects(
   unchecked: Unchecked,
 ): HistoryRead {
   const warnings: string[] = [];
-  const reject = (line: number, problem: string): never => {
-    throw new HistoryFileError(file, line, problem);
-  };
-  const pieces = jsonObjects(
-    source,
-    reject,
-    (line) => warnings.push(`${file}:${line}: the file is truncated; its incomplete last entry was ignored`),
-    unchecked,
-  );
+  const pieces = jsonObjects(file, source, warnOfTruncation(file, warnings), unchecked);
   const first = pieces.next();
   if (first.done) return { history: new HistoryBuilder().build(), warnings };
-  function* all(piece: ObjectText): Generator<ObjectText> {
-    yield piece;
-    yield* pieces;
-  }
+  const all = startingWith(first.value, pieces);
   const fields = fieldsOf(parseObject(file, first.value, parseEvent));
   if (
     describesTable(mapping) ||
@@ -65,10 +54,20 @@ function readObjects(
     isTableRow(fields) ||
     !('process' in fields || invocationField(fields))
   ) {
-    const read = readTable(Table.of(file, rowsOfObjects(file, all(first.value), unchecked)), mapping);
+    const read = readTable(Table.of(file, rowsOfObjects(file, all, unchecked)), mapping);
     return { ...read, warnings: [...warnings, ...read.warnings] };
   }
-  return readEvents(file, all(first.value), warnings, unchecked);
+  return readEvents(file, all, warnings, unchecked);
+}
+
+function warnOfTruncation(file: string, warnings: string[]): (line: number) => void {
+  return (line) =>
+    warnings.push(`${file}:${line}: the file is truncated; its incomplete last entry was ignored`);
+}
+
+function* startingWith<T>(first: T, rest: Iterable<T>): Generator<T> {
+  yield first;
+  yield* rest;
 }
 
 /** `warnings` may still grow while the pieces are read. */
@@ -117,37 +116,32 @@ function parseObject(file: string, piece: ObjectText, parse: (text: string) => J
   }
 }
 
-function* rowsOfObjects(
+function* parsed(file: string, pieces: Iterable<ObjectText>): Generator<Row<JsonObject>> {
+  for (const piece of pieces)
+    yield { line: piece.line, fields: fieldsOf(parseObject(file, piece, parseBounded)) };
+}
+
+/** The objects of a format that has a fixed shape. Adds to `warnings` if the file is truncated. */
+export function objectsOfJson(
   file: string,
-  pieces: Iterator<ObjectText>,
-  unchecked?: Unchecked,
-): Generator<Row, undefined> {
-  const rowOf = (piece: ObjectText): Row => ({
-    line: piece.line,
-    fields: fieldsOf(parseObject(file, piece, parseBounded)),
-  });
-  const first = pieces.next();
+  source: ByteSource,
+  warnings: string[],
+): Iterable<Row<JsonObject>> {
+  return parsed(file, jsonObjects(file, source, warnOfTruncation(file, warnings)));
+}
+
+function* rowsOfObjects(file: string, pieces: Iterable<ObjectText>, unchecked?: Unchecked): Generator<Row> {
+  const objects = parsed(file, pieces);
+  const first = objects.next();
   if (first.done) return;
-  const head = rowOf(first.value);
-  function* all(): Generator<Row> {
-    yield head;
-    for (let next = pieces.next(); !next.done; next = pieces.next()) yield rowOf(next.value);
-  }
-  for (const { line, fields } of isPorcupineCall(head.fields) ? porcupineOperations(file, all()) : all())
+  const all = startingWith(first.value, objects);
+  for (const { line, fields } of isPorcupineCall(first.value.fields) ? porcupineOperations(file, all) : all)
     yield { line, fields: flattened(fields, (name, value) => unchecked?.addField(name, value, line)) };
 }
 
 export function rowsOfJson(file: string, source: ByteSource, unchecked?: Unchecked): Iterable<Row> {
-  const reject = (line: number, problem: string): never => {
-    throw new HistoryFileError(file, line, problem);
-  };
-  const pieces = jsonObjects(
-    source,
-    reject,
-    (line) => unchecked?.add('the incomplete last entry', line),
-    unchecked,
-  );
-  return rowsOfObjects(file, pieces, unchecked);
+  const onTruncated = (line: number): void => unchecked?.add('the incomplete last entry', line);
+  return rowsOfObjects(file, jsonObjects(file, source, onTruncated, unchecked), unchecked);
 }
 
 /** Whether an event has the fields of history.jsonl, and a numeric process. */

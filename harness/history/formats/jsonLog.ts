@@ -12,7 +12,7 @@
 import { fieldsOf, type Json } from '../../base/json.ts';
 import { TooDeep } from '../../text/exactJson.ts';
 import { defaultReading } from '../columns/events.ts';
-import { HistoryFileError } from '../historyWriter.ts';
+import { rejecting } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import type { Mapping } from '../tables/mapping.ts';
 import { columnsOf, rolesIn } from '../tables/roles.ts';
@@ -31,9 +31,7 @@ export function readJsonLog(file: string, source: ByteSource, mapping?: Mapping)
 
 /** The operations as JSON, each on its original line. */
 function operationsIn(file: string, source: ByteSource, unchecked?: Unchecked): ByteSource {
-  const reject = (line: number, problem: string): never => {
-    throw new HistoryFileError(file, line, problem);
-  };
+  const reject = rejecting(file);
   const lines = linesOf(source, reject);
   /**
    * The prefix of the first operation. A line with this prefix but invalid JSON is corrupt and must not be skipped.

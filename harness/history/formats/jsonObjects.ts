@@ -4,6 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../base/json.ts';
+import { rejecting, type RejectAt } from '../historyWriter.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { microIn } from './transactions.ts';
 import type { Unchecked } from './unchecked.ts';
@@ -14,8 +15,6 @@ export interface ObjectText {
   /** The 1-based line where it starts. */
   readonly line: number;
 }
-
-export type RejectAt = (line: number, problem: string) => never;
 
 export const listNames: ReadonlySet<string> = new Set([
   'history',
@@ -43,11 +42,12 @@ const needsMore = new Error('more bytes are needed');
 
 /** O(bytes). A truncated entry at the end of the file is reported to `onTruncated` and dropped. */
 export function* jsonObjects(
+  file: string,
   source: ByteSource,
-  reject: RejectAt,
   onTruncated: (line: number) => void,
   unchecked?: Unchecked,
 ): Generator<ObjectText> {
+  const reject = rejecting(file);
   const cursor = new Cursor(new ByteWindow(source), reject);
   /** The closing delimiters of the enclosing lists and objects. */
   const open: number[] = [];

@@ -26,8 +26,8 @@ export function isPorcupineCall(fields: JsonObject): boolean {
 }
 
 /** Pairs the events into Porcupine operations, using their positions as times. Throws HistoryFileError. O(events). */
-export function porcupineOperations(file: string, events: Iterable<Row>): Row[] {
-  const operations: Row[] = [];
+export function porcupineOperations(file: string, events: Iterable<Row<JsonObject>>): Row<JsonObject>[] {
+  const operations: Row<JsonObject>[] = [];
   /** The index in `operations` of each pending call, by id. */
   const open = new Map<string, number>();
   let time = 0;

@@ -5,7 +5,7 @@ import { keyText } from '../../specs/describe.ts';
 import { inEnglish } from '../inEnglish.ts';
 import { canonicalName } from '../operationNames.ts';
 import type { MappedTable } from './mapping.ts';
-import { isCallWord, statusOf, typeOf } from './statuses.ts';
+import { isCallWord, statusNamed, statusOf, typeOf } from './statuses.ts';
 import type { Table } from './table.ts';
 import { isRead } from './unmapped.ts';
 
@@ -46,19 +46,31 @@ function kindOf(f: string): OperationKind {
 export function splitsBy(mapped: MappedTable, name: string): Split[] {
   const { table, mapping } = mapped;
   const groups = new Map<string, Record<'true' | 'false' | 'blank', number[]>>();
+  const saysOk = (row: number): boolean => statusNamed(table.cell(mapping.columns.error, row)) === 'ok';
   for (let row = 0; row < table.length; row++) {
     const f = mapping.operations[keyText(table.cell(mapping.columns.f, row))] ?? 'txn';
     if (!isSuccess(mapped, f, row)) continue;
     const group = groups.get(f) ?? { true: [], false: [], blank: [] };
-    const cell = table.cell(name, row);
-    group[cell === null ? 'blank' : booleanIn(cell) ? 'true' : 'false'].push(row);
+    const cell = table.cell(name, row) ?? (name === mapping.columns.status && saysOk(row) ? true : null);
+    // A status that was not filtered out means success, however it is spelt.
+    group[
+      cell === null ? 'blank' : booleanIn(cell) || name === mapping.columns.status ? 'true' : 'false'
+    ].push(row);
     groups.set(f, group);
   }
+  // A status that is not just the result of a cas applies to every update, even if none of them succeeded.
+  const isGeneral =
+    name === mapping.columns.status &&
+    [...groups].some(([f, group]) => kindOf(f) !== 'conditional' && group.true.length > 0) &&
+    table.values(name).every(booleanIn);
   return [...groups].flatMap(([f, group]) => {
     // If only one value is ever written, as with Go's `omitempty`, an empty cell is the other.
     const orBlank = (rows: number[]): number[] => (rows.length > 0 ? rows : group.blank);
-    const rows = { true: orBlank(group.true), false: orBlank(group.false) };
-    const varies = rows.true.length > 0 && rows.false.length > 0 && rows.true !== rows.false;
+    const rows = {
+      true: isGeneral && !isRead(f) ? group.true : orBlank(group.true),
+      false: orBlank(group.false),
+    };
+    const varies = (isGeneral || rows.true.length > 0) && rows.false.length > 0 && rows.true !== rows.false;
     return varies ? [{ kind: kindOf(f), rows }] : [];
   });
 }
@@ -96,10 +108,18 @@ export const refusals: Readonly<Record<OperationKind, Flagged>> = {
   infallible: 'info',
 };
 
-/** The rows that the mapping's `flags` change. */
+/** The rows that true/false columns change: those with a role, and then those in the mapping's `flags`. */
 export function flaggedRows(mapped: MappedTable): ReadonlyMap<number, Flagged> {
+  const { columns, flags = {} } = mapped.mapping;
   const flagged = new Map<number, Flagged>();
-  for (const [name, meanings] of Object.entries(mapped.mapping.flags ?? {}))
+  for (const name of [columns.status, columns.swapped])
+    for (const { kind, rows } of name !== undefined && isFlag(mapped.table, name)
+      ? splitsBy(mapped, name)
+      : [])
+      for (const row of rows.false)
+        if (name === columns.status) flagged.set(row, 'info');
+        else if (kind !== 'read') flagged.set(row, refusals[kind]);
+  for (const [name, meanings] of Object.entries(flags))
     for (const { kind, rows } of splitsBy(mapped, name))
       for (const value of ['true', 'false'] as const)
         for (const row of meanings[value] === undefined ? [] : rows[value])

@@ -20,7 +20,8 @@ export function inferMapping(raw: Table, given: Mapping, isText: boolean): Mappe
     isText ? [...new Set(raw.values(name).filter(spellsNull))] : [],
   );
   const { nulls = [...new Set(nullTokens)], columns: chosen = {}, flags } = given;
-  const table = withJoinedKey(withCallsSplit(isText ? withNulls(raw, nulls) : raw, chosen), chosen);
+  const filled = isText ? withNulls(raw, nulls) : withFirstOfEnum(raw, columnsOf(raw.names, chosen).f);
+  const table = withJoinedKey(withCallsSplit(filled, chosen), chosen);
   rejectMissingColumns(table.file, table.names, chosen);
   rejectUnusableFlags(table, Object.keys(flags ?? {}));
   const event = chosen.event ?? eventColumn(table, chosen);
@@ -62,10 +63,19 @@ function withNulls(table: Table, nulls: readonly Json[]): Table {
   return nulls.length === 0 ? table : table.names.reduce(replaced, table);
 }
 
+/** Go writes an enum as a number, and `omitempty` leaves 0 out. */
+function withFirstOfEnum(table: Table, name = ''): Table {
+  const cells = table.values(name);
+  const isEnum = cells.length > 0 && cells.every((cell) => typeof cell === 'number' && cell > 0);
+  return isEnum ? table.with(name, (row) => table.cell(name, row) ?? 0) : table;
+}
+
 function withJoinedKey(table: Table, { key = '' }: Columns): Table {
-  const parts = key.split('+');
-  if (table.names.includes(key) || !parts.some((part) => part !== '' && table.names.includes(part)))
-    return table;
+  if (table.names.includes(key) || !key.includes('+')) return table;
+  const parts = key.split('+').map((part) => {
+    rejectMissingColumns(table.file, table.names, { key: part });
+    return columnsOf(table.names, { key: part }).key;
+  });
   return table.with(key, (row) =>
     parts.some((part) => table.has(part, row)) ? parts.map((part) => table.cell(part, row)) : null,
   );

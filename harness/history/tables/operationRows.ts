@@ -105,7 +105,11 @@ function callIn(mapped: MappedTable, row: number, columns: Columns): Call {
       row,
       `expected an operation name in ${columns.f}, such as read or write, found ${JSON.stringify(name)}`,
     );
-  const whole = (part: Json): Json => (hasParts(f) ? wholeValue(f, part, table.fields(row)) : part);
+  // A part that only other rows have was left out for being empty.
+  const whole = (part: Json): Json =>
+    hasParts(f)
+      ? wholeValue(f, wholeValue(f, part, table.fields(row)), table.fields(row, table.names))
+      : part;
   const readInput = columns.output !== undefined && cell('key') === null && isKeyOnly(value) ? value : null;
   const input = isObserver(f) ? readInput : ((f === 'cas' ? pairIn(value) : undefined) ?? whole(value));
   const result = columns.output === undefined ? value : response;
@@ -178,7 +182,7 @@ function responseAmbiguity(
 }
 
 /** Includes Go's zero values. */
-function isPlaceholder(value: Json): boolean {
+export function isPlaceholder(value: Json): boolean {
   if (typeof value === 'string') return /^(?:[-–—_.?*]*|n\/?a)$/i.test(value);
   return typeof value === 'object' && value !== null ? Object.keys(value).length === 0 : !value;
 }

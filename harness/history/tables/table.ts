@@ -5,10 +5,10 @@
 import type { Json, JsonObject } from '../../base/json.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 
-export interface Row {
+export interface Row<Fields = Partial<JsonObject>> {
   /** Starts at 1. */
   readonly line: number;
-  readonly fields: JsonObject;
+  readonly fields: Fields;
 }
 
 /** A cell is undefined where a JSON object lacks the field. */
@@ -70,9 +70,9 @@ export class Table {
     return column?.filter((cell) => cell !== undefined && cell !== null) ?? [];
   }
 
-  fields(row: number): JsonObject {
-    const present = this.names.filter((name) => this.has(name, row));
-    return Object.fromEntries(present.map((name) => [name, this.cell(name, row)]));
+  /** By default, only those that the row has. */
+  fields(row: number, names = this.names.filter((name) => this.has(name, row))): JsonObject {
+    return Object.fromEntries(names.map((name) => [name, this.cell(name, row)]));
   }
 
   /** The same table with one column added or replaced. */

@@ -2,7 +2,7 @@
  * Parses times: numbers of any size and unit, durations such as `12.5ms`, and dates. Each becomes an offset from the
  * first time, which a double holds exactly, in nanoseconds if the unit is known.
  */
-import type { Json } from '../../base/json.ts';
+import { isObject, type Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 
 const number = /^([+-]?\d+)(?:\.(\d+))?[NM]?$/;
@@ -15,6 +15,7 @@ const dayFirst = /^(\d{1,2})\.(\d{1,2})\.(\d{4})(?=[T ,])[T ,]+/;
 /** `12.5ms`, `1m2.5s`, as Go prints durations. */
 const durations = /^\+?(?:\d+(?:\.\d+)?\s*(?:h|min|m|sec|s|ms|[uµμ]s|ns)\s*)+$/;
 const duration = /(\d+)(?:\.(\d+))?\s*([a-zµμ]+)/g;
+const secondsAndNanos = /^\{"(?:sec|epochSecond)\w*":(\d+),"nano\w*":(\d+)\}$/;
 
 const second = 1_000_000_000n;
 const halfDayNs = Number(12n * 3600n * second);
@@ -57,6 +58,12 @@ export class Times {
    * the earlier ones. `unit` applies to plain numbers.
    */
   read(given: Json, unit?: TimeUnit): number | undefined {
+    if (isObject(given)) {
+      // Rust's Duration and SystemTime, and Java's Instant.
+      const [, whole, part] = secondsAndNanos.exec(JSON.stringify(given)) ?? [];
+      this.isWallClock ||= Number(whole) >= 1e9;
+      return whole && part ? this.sinceNs(BigInt(whole) * second + BigInt(part)) : undefined;
+    }
     const text = typeof given === 'number' ? String(given) : typeof given === 'string' ? given.trim() : '';
     const parts = number.exec(text) ?? withComma.exec(text);
     if (parts) {

@@ -30,7 +30,7 @@ export function possibleKeys(mapped: MappedTable): string[] {
   const mayBeKey = (name: string): boolean =>
     key === undefined
       ? !metadata.test(name) || (process !== undefined && /^(?:id|user(?:[ _]?(?:id|name))?)$/i.test(name))
-      : keySpaces.test(name);
+      : keySpaces.test(name) || /^(?:group|tenant)(?:_?id)?$/i.test(name);
   /** A key column names several objects, and some of them in more than one operation. */
   const repeats = (cells: readonly Json[]): boolean => {
     const { size } = new Set(cells.map(keyText));
@@ -60,7 +60,7 @@ export const isRead = (f: string): boolean =>
 
 const emptyResult = /^(?:|false|-|.*\b(?:not[ _-]?found|missing|empty|nothing|none)\b.*)$/is;
 
-/** A column that only reads fill in, or in which reads show values that were written. */
+/** A column in which reads show values that were written, or else one that only reads fill in. */
 export function possibleOutput(mapped: MappedTable): string | undefined {
   const { table, mapping } = mapped;
   const reads = new Set(Object.entries(mapping.operations).flatMap(([name, f]) => (isRead(f) ? [name] : [])));
@@ -72,9 +72,10 @@ export function possibleOutput(mapped: MappedTable): string | undefined {
         : [];
     });
   const written = new Set(cells(mapping.columns.value, false));
-  return unknownColumns(mapped).find((name) => {
-    const results = isRun(name) ? [] : cells(name, true).filter((cell) => !emptyResult.test(cell));
-    if (results.length > 0 && cells(name, false).every(isOutcome)) return true;
-    return !metadata.test(name) && results.some((cell) => written.has(cell));
-  });
+  const resultsIn = (name: string): string[] => cells(name, true).filter((cell) => !emptyResult.test(cell));
+  const names = unknownColumns(mapped).filter((name) => !isRun(name));
+  return (
+    names.find((name) => !metadata.test(name) && resultsIn(name).some((cell) => written.has(cell))) ??
+    names.find((name) => resultsIn(name).length > 0 && cells(name, false).every(isOutcome))
+  );
 }

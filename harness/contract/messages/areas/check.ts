@@ -60,6 +60,12 @@ export const checkMessages = {
     es: ({ value }) =>
       `una lectura devolvió ${value}, que nunca se escribió; si es el valor inicial, usa --initial '${value}'; si no, usa --initial null`,
   }),
+  'check.omitted-zero': entry<Texts<'value' | 'ifSo' | 'otherwise'>>({
+    en: ({ value, ifSo, otherwise }) =>
+      `some operations have no value, which may stand for ${value}, as with Go's omitempty; if so, record it, or pass ${ifSo} to treat ${value} as null; if not, pass ${otherwise}`,
+    es: ({ value, ifSo, otherwise }) =>
+      `algunas operaciones no tienen valor, lo que puede significar ${value}, como con omitempty de Go; si es así, regístralo, o usa ${ifSo} para tratar ${value} como null; si no, usa ${otherwise}`,
+  }),
   'check.empty-token': entry<Texts<'f' | 'value' | 'ifEmpty' | 'otherwise'>>({
     en: ({ f, value, ifEmpty, otherwise }) =>
       `${f} returned ${value}, which was never added; if that value means "empty", pass ${ifEmpty}; if not, pass ${otherwise}`,

@@ -1,0 +1,196 @@
+/** Records as Go, Python, Rust and Java write them by default, each against the same history written plainly. */
+import assert from 'node:assert/strict';
+import { checkFile } from '../../../../harness/check/checkFile.ts';
+import type { CheckFileOptions } from '../../../../harness/check/options.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { fileIn } from './inProcess.ts';
+
+interface Call {
+  readonly op: 'get' | 'put' | 'cas';
+  /** Written, or returned by a get. Absent if the get found nothing. */
+  readonly value?: number | undefined;
+  readonly expected?: number;
+  readonly swapped?: boolean;
+  readonly timedOut?: boolean;
+}
+
+const get = (value?: number): Call => ({ op: 'get', value });
+const put = (value: number, timedOut = false): Call => ({ op: 'put', value, timedOut });
+const cas = (expected: number, value: number, swapped: boolean): Call => ({
+  op: 'cas',
+  expected,
+  value,
+  swapped,
+});
+
+const histories: Readonly<Record<string, readonly [valid: boolean, ...Call[]]>> = {
+  'a fresh read': [true, get(), put(1), put(2), get(2)],
+  'a stale read': [false, put(1), put(2), get(1)],
+  'a lost write': [false, put(1), get(1), get()],
+  'a refused cas': [true, put(1), cas(1, 2, true), cas(1, 3, false), get(2)],
+  'a refused cas that took effect': [false, put(1), cas(1, 2, true), cas(2, 3, false), get(3)],
+  'two swaps of one value': [false, put(1), cas(1, 2, true), cas(1, 3, true), get(3)],
+  'a timeout': [true, put(1), put(2, true), get(1)],
+  'a zero': [true, put(1), get(1), put(0), get(0), cas(0, 2, true), cas(2, 3, true), get(3)],
+  'a lost zero': [false, put(1), get(1), put(0), get()],
+};
+
+/** Go's `omitempty`. */
+const omitted = (fields: object): object =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value));
+const whole = (fields: object): object => fields;
+const argument = ({ op, value }: Call): number | undefined => (op === 'get' ? undefined : value);
+const result = ({ op, value }: Call): number | undefined => (op === 'get' ? value : undefined);
+const asked = (call: Call): object => ({ key: 'x', value: argument(call), expected: call.expected });
+const flat = (call: Call): object => ({
+  op: call.op,
+  ...asked(call),
+  output: result(call) ?? null,
+  swapped: call.swapped,
+  error: call.timedOut ? 'timeout' : null,
+});
+
+type Writer = (call: Call, at: number) => object;
+const times = (at: number, as = (time: number): unknown => time): object => ({
+  start: as(2 * at + 1),
+  end: as(2 * at + 2),
+});
+const timed =
+  (as: (time: number) => unknown): Writer =>
+  (call, at) => ({ ...flat(call), ...times(at, as) });
+const twoDigits = (time: number): string => String(time).padStart(2, '0');
+
+function porcupine(
+  ofInput: typeof whole,
+  ofOutput: typeof whole,
+  { isEnum = false, flag = 'Swapped' } = {},
+): Writer {
+  return (call, at) => ({
+    Input: ofInput({
+      Op: isEnum ? ['get', 'put', 'cas'].indexOf(call.op) : call.op,
+      Key: 'x',
+      Value: argument(call) ?? 0,
+      Expect: call.expected ?? 0,
+    }),
+    Output: ofOutput({
+      Value: result(call) ?? 0,
+      Found: result(call) !== undefined,
+      [flag]: call.swapped ?? false,
+      Unknown: call.timedOut ?? false,
+    }),
+    Call: 2 * at + 1,
+    Return: 2 * at + 2,
+  });
+}
+
+const numbered = { mapping: { operations: { 0: 'get', 1: 'put', 2: 'cas' } } };
+
+/** Each form, the histories that it cannot tell from others, and the options that it needs. */
+const forms: Readonly<Record<string, readonly [Writer, unknown?: readonly string[], CheckFileOptions?]>> = {
+  'a plain table': [timed((time) => time)],
+  'Go structs': [porcupine(whole, whole)],
+  'Go structs with Ok for a swap': [porcupine(whole, whole, { flag: 'Ok' })],
+  'Go structs with omitempty': [porcupine(omitted, omitted), ['a lost zero']],
+  'Go responses with omitempty': [porcupine(whole, omitted), ['a zero', 'a lost zero']],
+  'Go structs with omitempty, and Succeeded for a swap': [
+    porcupine(omitted, omitted, { flag: 'Succeeded' }),
+    ['a refused cas that took effect', 'a lost zero'],
+  ],
+  'Go enums': [porcupine(whole, whole, { isEnum: true }), [], numbered],
+  'Go enums with omitempty': [porcupine(omitted, omitted, { isEnum: true }), ['a lost zero'], numbered],
+  'Go rows whose ok is left out when false': [
+    (call, at) => ({ ...flat(call), error: undefined, ...omitted({ ok: !call.timedOut }), ...times(at) }),
+  ],
+  "Go's time.Time": [timed((time) => `2026-01-01T10:00:00.0000000${twoDigits(time)}+01:00`)],
+  "Go's time.Duration as text": [timed((time) => `1m${time}.5s`)],
+  "Python's time.time()": [timed((time) => 1_767_261_600.25 + time / 8)],
+  "Python's str(datetime)": [timed((time) => `2026-01-01 10:00:00.0000${twoDigits(time)}`)],
+  "Python's str(timedelta)": [timed((time) => `0:00:${twoDigits(time)}`)],
+  "Python's dataclasses": [
+    (call, at) => ({
+      request: { op: call.op, key: 'x', value: argument(call) ?? null, expected: call.expected ?? null },
+      response: {
+        value: result(call) ?? null,
+        swapped: call.swapped ?? null,
+        error: call.timedOut ? 'TimeoutError()' : null,
+      },
+      ...times(at),
+    }),
+  ],
+  "Rust's enums and Result": [
+    (call, at) => ({
+      op: { [{ get: 'Get', put: 'Put', cas: 'Cas' }[call.op]]: asked(call) },
+      result: call.timedOut ? { Err: 'Timeout' } : { Ok: call.swapped ?? result(call) ?? null },
+      ...times(at),
+    }),
+  ],
+  "Rust's Duration": [timed((time) => ({ secs: time >> 1, nanos: time % 2 }))],
+  "Rust's SystemTime": [timed((time) => ({ secs_since_epoch: 1_767_261_600, nanos_since_epoch: time }))],
+  "Java's enums, without nulls": [
+    (call, at) => ({
+      request: { type: call.op.toUpperCase(), ...asked(call) },
+      response: { value: result(call), swapped: call.swapped, status: call.timedOut ? 'TIMEOUT' : 'OK' },
+      ...times(at),
+    }),
+    ['a lost zero'],
+  ],
+  "Java's Instant": [timed((time) => ({ seconds: 1_767_261_600, nanos: time }))],
+};
+
+describe('check on the records of other languages', () => {
+  const folder = temporaryFolder();
+  const rowOf = (rows: readonly object[], options?: CheckFileOptions): ReturnType<typeof checkFile>['row'] =>
+    checkFile(fileIn(folder(), 'a.jsonl', rows.map((row) => `${JSON.stringify(row)}\n`).join('')), options)
+      .row;
+
+  for (const [form, [write, unknown = [], options]] of Object.entries(forms))
+    it(`reads ${form}`, () => {
+      for (const [name, [valid, ...calls]] of Object.entries(histories)) {
+        const row = rowOf(
+          calls.map((call, at) => ({ client: at, ...write(call, at) })),
+          options,
+        );
+        assert.equal(row.valid, unknown.includes(name) ? 'unknown' : valid, name);
+        if (row.valid === 'unknown') assert.match(row.reasons.join(), /--mapping/, name);
+      }
+    });
+
+  const nested = (...calls: readonly (readonly [object, object])[]): object[] =>
+    calls.map(([Input, Output], at) => ({ ClientId: at, Input, Output, Call: 2 * at, Return: 2 * at + 1 }));
+
+  it('makes a column of every nested field', () => {
+    const rows = nested(
+      [{ Op: 'put', Table: 'a', Key: 'k', Value: 1, Start: 9 }, { Term: 1 }],
+      [{ Op: 'put', Table: 'b', Key: 'k', Value: 2 }, {}],
+      [{ Op: 'get', Table: 'a', Key: 'k' }, { Value: 1 }],
+    );
+    const { valid, reasons, table } = rowOf(rows);
+    assert.deepEqual(
+      [valid, table?.ignoredColumns.toSorted()],
+      ['unknown', ['Input.Start', 'Output.Term', 'Table']],
+    );
+    assert.match(reasons.join(), /key=Table\+key/);
+    assert.equal(rowOf(rows, { columns: { key: 'Table+Key' } }).valid, true);
+    assert.throws(() => rowOf(rows, { columns: { key: 'Table+Id' } }), /no column 'Id'/);
+  });
+
+  it('suggests the column that holds written values as the result', () => {
+    const rows = nested([{ Op: 'put', Value: 'a' }, {}], [{ Op: 'get' }, { Present: true, Read: 'a' }]);
+    assert.throws(() => rowOf(rows), /--columns output=Output\.Read\./);
+    assert.equal(rowOf(rows, { columns: { output: 'Output.Read' } }).valid, true);
+  });
+
+  it('does not take a cas without `swapped` for a success, among events', () => {
+    const rows = [put(1), cas(1, 2, true), cas(1, 3, false), get(2)].flatMap(
+      ({ op: f, expected, value, swapped }) => {
+        const event = { process: 0, f, value: f === 'cas' ? [expected, value] : value };
+        return [
+          { ...event, type: 'invoke', ...(f === 'get' && { value: null }) },
+          { ...event, type: 'ok', ...omitted({ swapped }) },
+        ];
+      },
+    );
+    assert.match(rowOf(rows).reasons.join(), /--mapping/);
+    assert.equal(rowOf(rows, { mapping: { flags: { swapped: { false: 'refused' } } } }).valid, true);
+  });
+});
