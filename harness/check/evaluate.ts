@@ -87,9 +87,10 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
   const { input, outcome } = evaluateProvenOrder(given, effort, withEvidence);
   const milliseconds = millisecondsSince(startedMs);
+  const isAsked = effort.strongest === 'asked' || input.plan.levels.includes('no-lost-writes');
   const hints = [
     ...singleNodeWarnings(outcome.checkers.get('convergence')),
-    ...conflictWarnings(outcome.checkers.get('no-lost-writes'), undefined),
+    ...(isAsked ? conflictWarnings(outcome.checkers.get('no-lost-writes'), undefined) : []),
     ...hintsFor(input, outcome.valid, effort),
   ].map((hint) => phrase`${input.recording.source.path}: ${hint}`);
   return checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);

@@ -4,6 +4,7 @@ import { siblingsIn } from '../checkers/objects/siblings.ts';
 import type { History } from '../history/columns/history.ts';
 import { falseId, nullId } from '../history/columns/interner.ts';
 import { okOutcome } from '../history/columns/operations.ts';
+import { isPlaceholder } from '../history/tables/operationRows.ts';
 import { describeValue } from '../specs/describe.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 
@@ -66,7 +67,11 @@ export function inferenceCaveat(
     (row) => operations.input[row] !== operations.output[row],
   )
     .map((id) => events.values.get(id))
-    .find((value) => typeof value === 'object' && Object.values(value ?? {}).some((part) => part !== null));
+    .find((value) =>
+      typeof value === 'object'
+        ? Object.values(value ?? {}).some((part) => part !== null)
+        : !isPlaceholder(value),
+    );
   return argument !== undefined && spec.accesses !== undefined
     ? `${flow.get} was invoked with ${describeValue(argument)}, but takes no argument; if this is the key, move it to a field named 'key'`
     : shapeMismatch(history, spec, initial);

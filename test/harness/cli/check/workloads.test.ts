@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { checkFile } from '../../../../harness/check/checkFile.ts';
 import type { CheckFileOptions } from '../../../../harness/check/options.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
@@ -34,6 +35,48 @@ describe('check on the workloads of Maelstrom and Jepsen', () => {
       ok(0, 'echo', '"a"', `{:type "echo_ok", :echo "${text}", :in_reply_to 1}`);
     assert.equal(verdict(echoed('a')), true);
     assert.equal(verdict(echoed('b')), false);
+  });
+
+  it('reads the results of Maelstrom as a live run does, and those of other tests as they are', () => {
+    assert.equal(verdict(ok(0, 'broadcast', '1') + finals('[1 1]')), true);
+    const added = ok(0, 'add', '1') + finals('[1 1]');
+    assert.deepEqual([verdict(added, {}, 'g-set'), verdict(added)], [true, false]);
+    const txn = (input: string, output = input): string => ok(0, 'txn', input, output);
+    const zero = txn('[[:r 1 nil] [:r 2 nil]]', '[[:r 1 0] [:r 2 nil]]') + txn('[[:w 1 1]]');
+    const history = zero + txn('[[:r 1 nil]]', '[[:r 1 1]]');
+    assert.deepEqual([verdict(history, {}, 'txn-rw-register'), verdict(history)], [true, 'unknown']);
+  });
+
+  const setup = (flags: string): string =>
+    `2026-01-01 10:00:00,000{GMT}\tINFO\t[jepsen test runner] jepsen.core: Command line:\nlein run test ${flags}\n`;
+
+  it('finds the guarantee in a gzipped log', () => {
+    const stale = ok(0, 'txn', '[[:append 1 1]]') + ok(1, 'txn', '[[:r 1 nil]]', '[[:r 1 []]]');
+    for (const flag of ['--consistency-models', '--expected-consistency-model']) {
+      const place = store('sql', { 'history.edn': stale });
+      fileIn(place, 'jepsen.log.gz', gzipSync(setup(`${flag} read-committed`)));
+      assert.deepEqual(checkFile(place).row.guarantee.judged, ['read-committed']);
+    }
+  });
+
+  it('recognises a log with a long setup under any name', () => {
+    const events = [':invoke :write 1', ':ok :write 1', ':invoke :read nil', ':ok :read 1'];
+    const log = setup('').repeat(100) + events.map((one) => `INFO  jepsen.util - 0 ${one}\n`).join('');
+    assert.equal(checkFile(fileIn(folder(), 'output.gz', gzipSync(log))).row.valid, true);
+  });
+
+  it('does not ignore the argument of a read', () => {
+    const history = ok(0, 'write', '["a" 1]') + ok(0, 'write', '["b" 2]') + ok(0, 'read', '"a"', '["a" 1]');
+    assert.throws(() => verdict(history), /read was invoked with "?a"?, but takes no argument/);
+  });
+
+  it('states what no-lost-writes assumes only if that guarantee matters', () => {
+    const stale = store('test', {
+      'history.edn': ok(0, 'write', '1') + ok(1, 'write', '2') + ok(2, 'read', 'nil', '1'),
+    });
+    const warns = (guarantee: string): boolean =>
+      /leaderless/.test(checkFile(stale, { guarantee }).row.warnings.join());
+    assert.deepEqual([warns('linearizable'), warns('no-lost-writes')], [false, true]);
   });
 
   describe('broadcast', () => {
