@@ -26,17 +26,18 @@ import {
 import { outcomeFlags } from './flags.ts';
 import { uncertainOutcomes } from './outcomes.ts';
 import { relatedSpecs } from './specs.ts';
-import { omittedZeros } from './zeros.ts';
+import { omittedZeros, refusedSwaps } from './zeros.ts';
 
 /** Listed in the order in which they apply to a file, so that a later alternative can build on an earlier one. */
 const kinds: readonly Alternatives[] = [
   eventOrders,
   statusColumns,
   outcomeFlags,
+  refusedSwaps,
   missingKeys,
   relatedSpecs,
-  nullTokens,
   omittedZeros,
+  nullTokens,
   initialStates,
   uncertainOutcomes,
   clockSkew,

@@ -59,5 +59,12 @@ export interface HistoryFormat {
    */
   read(file: string, onBytes?: OnBytes, mapping?: Mapping): HistoryRead;
   /** The uninterpreted rows of a file, if the format has named columns or fields. */
-  readonly rows?: (file: string, source: ByteSource, unchecked?: Unchecked) => Iterable<Row>;
+  readonly rows?: RowsOf;
 }
+
+export type RowsOf = (
+  file: string,
+  bytes: ByteSource,
+  unchecked?: Unchecked,
+  given?: Mapping,
+) => Iterable<Row>;

@@ -9,7 +9,7 @@ import { parseEvent } from '../eventText.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
-import type { HistoryFormat, HistoryRead } from './format.ts';
+import type { HistoryFormat, HistoryRead, RowsOf } from './format.ts';
 import { renumberedWarning } from './constantIndex.ts';
 import { appendEvent, countIgnoredFields } from './jsonEvent.ts';
 import { withinNesting } from './nesting.ts';
@@ -54,7 +54,7 @@ function readObjects(
     isTableRow(fields) ||
     !('process' in fields || invocationField(fields))
   ) {
-    const read = readTable(Table.of(file, rowsOfObjects(file, all, unchecked)), mapping);
+    const read = readTable(Table.of(file, rowsOfObjects(file, all, unchecked, mapping)), mapping);
     return { ...read, warnings: [...warnings, ...read.warnings] };
   }
   return readEvents(file, all, warnings, unchecked);
@@ -130,19 +130,27 @@ export function objectsOfJson(
   return parsed(file, jsonObjects(file, source, warnOfTruncation(file, warnings)));
 }
 
-function* rowsOfObjects(file: string, pieces: Iterable<ObjectText>, unchecked?: Unchecked): Generator<Row> {
+function* rowsOfObjects(
+  file: string,
+  pieces: Iterable<ObjectText>,
+  unchecked?: Unchecked,
+  mapping?: Mapping,
+): Generator<Row> {
   const objects = parsed(file, pieces);
   const first = objects.next();
   if (first.done) return;
   const all = startingWith(first.value, objects);
   for (const { line, fields } of isPorcupineCall(first.value.fields) ? porcupineOperations(file, all) : all)
-    yield { line, fields: flattened(fields, (name, value) => unchecked?.addField(name, value, line)) };
+    yield {
+      line,
+      fields: flattened(fields, (name, value) => unchecked?.addField(name, value, line), mapping?.columns),
+    };
 }
 
-export function rowsOfJson(file: string, source: ByteSource, unchecked?: Unchecked): Iterable<Row> {
+export const rowsOfJson: RowsOf = (file, source, unchecked, mapping) => {
   const onTruncated = (line: number): void => unchecked?.add('the incomplete last entry', line);
-  return rowsOfObjects(file, jsonObjects(file, source, onTruncated, unchecked), unchecked);
-}
+  return rowsOfObjects(file, jsonObjects(file, source, onTruncated, unchecked), unchecked, mapping);
+};
 
 /** Whether an event has the fields of history.jsonl, and a numeric process. */
 function hasNativeFields({ process: client, type, f, value = null }: JsonObject): boolean {

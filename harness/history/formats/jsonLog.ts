@@ -100,5 +100,5 @@ export const jsonLog: HistoryFormat = {
     [...head.split('\n'), withoutCutValue(head)].some((line) => operationOf(line) !== ''),
   read: (file, onBytes, mapping) =>
     withBytesOf(file, (source) => readJsonLog(file, source, mapping), onBytes),
-  rows: (file, source, unchecked) => rowsOfJson(file, operationsIn(file, source, unchecked), unchecked),
+  rows: (file, source, ...rest) => rowsOfJson(file, operationsIn(file, source, rest[0]), ...rest),
 };

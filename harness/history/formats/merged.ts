@@ -9,12 +9,12 @@ import { HistoryFileError } from '../historyWriter.ts';
 import type { MappedTable } from '../tables/mapping.ts';
 import { readTable } from '../tables/readTable.ts';
 import { columnsOf } from '../tables/roles.ts';
-import { Table, type Row } from '../tables/table.ts';
+import { Table } from '../tables/table.ts';
 import { Times } from '../tables/times.ts';
 import { withoutTotals } from '../tables/totals.ts';
 import { csv } from './csv.ts';
-import { withBytesOf, type OnBytes } from './fileBytes.ts';
-import type { HistoryFormat } from './format.ts';
+import { withBytesOf } from './fileBytes.ts';
+import type { HistoryFormat, RowsOf } from './format.ts';
 import { sortedByTime } from './timeOrder.ts';
 import { Unchecked } from './unchecked.ts';
 
@@ -40,7 +40,11 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
         name,
         parts.flatMap((part, at) => {
           const unchecked = new Unchecked();
-          const rows = rowsOf(part, unchecked, onBytes);
+          const rows = withBytesOf(
+            part.file,
+            (bytes) => [...readerOf(part)(part.file, bytes, unchecked, mapping)],
+            onBytes,
+          );
           const { warnings = [] } =
             part.format === csv ? withoutTotals(Table.of(part.file, rows), mapping?.columns) : {};
           skipped.push(...warnings, ...unchecked.warnings(part.file));
@@ -81,12 +85,11 @@ function clientsOf(all: Table, column: string, parts: readonly Part[]): (row: nu
   };
 }
 
-function rowsOf({ file, format: { name, rows } }: Part, unchecked: Unchecked, onBytes?: OnBytes): Row[] {
-  if (rows === undefined)
-    throw new UsageError(
-      `${file}: only tables and JSON can be merged; concatenate ${name} files and pass --sort time`,
-    );
-  return withBytesOf(file, (source) => [...rows(file, source, unchecked)], onBytes);
+function readerOf({ file, format: { name, rows } }: Part): RowsOf {
+  if (rows !== undefined) return rows;
+  throw new UsageError(
+    `${file}: only tables and JSON can be merged; concatenate ${name} files and pass --sort time`,
+  );
 }
 
 /**

@@ -8,7 +8,7 @@
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { isTransaction, transactionF, withMicros } from '../formats/transactions.ts';
 import { canonicalName } from '../operationNames.ts';
-import { rolesIn } from './roles.ts';
+import { rolesIn, type Columns } from './roles.ts';
 
 const requestNames = ['request', 'op', 'operation'];
 const listNames = ['ops', 'operations', 'events', 'statements', 'actions'];
@@ -17,48 +17,66 @@ export const presence = /^(?:exists|found)$/i;
 
 const field = (object: JsonObject, name = ''): Json => object[name] ?? null;
 
-/** Returns the same object if nothing in it is nested. `onOther` gets the fields of a response that have no role. */
+/**
+ * Returns the same object if nothing in it is nested. `onOther` gets the fields of a response that have no role, and those that a nested
+ * field replaces. `chosen` are the columns that the user named.
+ */
 export function flattened(
   row: JsonObject,
   onOther?: (name: string, value: Json) => void,
+  chosen: Columns = {},
 ): Partial<JsonObject> {
   const list = listNames.find((name) => isTransaction(withMicros(field(row, name))));
   if (list !== undefined) {
     const { [list]: statements = null, ...others } = row;
     return { ...others, operation: transactionF, value: withMicros(statements) };
   }
-  const { f, value = '', output = '' } = rolesIn(row);
-  const request = (f === undefined ? [value, ...requestNames] : [f]).find((name) => isObject(row[name]));
-  if (request === undefined) return row;
+  const { f, start, value = '', output = '' } = rolesIn(row);
+  const request = f ?? [value, ...requestNames].find((name) => isObject(row[name])) ?? '';
   const { [request]: given, [output]: response = null, ...others } = row;
-  const variant = untagged(fieldsOf(given));
+  const isFlat = !isObject(given) && (start === undefined || resultIn(response) === undefined);
+  if (given === undefined || isFlat || Object.hasOwn(others, chosen.f ?? '')) return row;
+  const variant = isObject(given) ? untagged(given) : { f: given };
   const input = variant ?? fieldsOf(given);
   const { f: name, key, value: argument, output: _, ...taken } = rolesIn(input);
-  const call = { operation: name, key, input: argument };
   // The `start` of a scan is not that of the operation.
   const isTaken = (one: string): boolean => Object.hasOwn(row, one) || Object.values(taken).includes(one);
+  const call = { operation: name, key, input: argument };
   const asked = columnsFrom(input, call, (one) => (isTaken(one) ? `${request}.${one}` : one));
-  const columns = { ...others, key: null, input: null, ...asked };
-  if (!isObject(response)) return { ...columns, output: response };
-  // Rust's `Result`. In Go, a field of that name is true or false.
-  const { Ok: result } = response;
-  if (result !== undefined && Object.keys(response).length === 1 && (variant || typeof result !== 'boolean'))
-    return { ...columns, output: result };
-  const { status, error, unknown, swapped, ...outer } = rolesIn(response);
+  const answered = responseColumns(response, variant !== undefined, (one) => {
+    if (!presence.test(one)) onOther?.(one, field(fieldsOf(response), one));
+    return `${output}.${one}`;
+  });
+  // The column of results exists even if all are left out, and so does one that a saved mapping names.
+  const columns: Record<string, Json | undefined> = { output: undefined, ...others };
+  for (const one of [chosen.key, chosen.value])
+    if (one === 'key' || one === 'input') columns[one] ??= undefined;
+  for (const [one, cell] of Object.entries({ ...asked, ...answered })) {
+    const outer = columns[one] ?? null;
+    if (outer !== null && cell !== null && outer !== cell) onOther?.(one, outer);
+    columns[one] = cell ?? outer;
+  }
+  return columns;
+}
+
+/** Rust's `Result`: the content of `Ok`, or null for `Err`. */
+function resultIn(response: Json): Json | undefined {
+  const [[tag, result] = [], ...others] = Object.entries(fieldsOf(response));
+  return others.length > 0 ? undefined : tag === 'Ok' ? result : tag === 'Err' ? null : undefined;
+}
+
+function responseColumns(response: Json, isRust: boolean, nameOfOther: (name: string) => string): JsonObject {
+  if (!isObject(response)) return { output: response };
+  // In Go, a field named `Ok` is true or false.
+  const result = 'Ok' in response ? resultIn(response) : undefined;
+  if (result !== undefined && (isRust || typeof result !== 'boolean')) return { output: result };
+  const { status, error, unknown, swapped, value, output } = rolesIn(response);
   // In Porcupine's etcd model, `unknown` is the status and `ok` only the result of a cas.
   const hasStatus = unknown === undefined || status?.toLowerCase() !== 'ok';
   const ending = hasStatus ? { status, swapped } : { swapped: swapped ?? status };
-  const answered = columnsFrom(
-    response,
-    { ...ending, error, unknown, output: outer.value ?? outer.output },
-    (one) => {
-      if (!presence.test(one)) onOther?.(one, field(response, one));
-      return `${output}.${one}`;
-    },
-  );
-  const isAbsent = Object.entries(response).some(([one, cell]) => cell === false && presence.test(one));
-  // The column exists even if every result is left out.
-  return { output: undefined, ...answered, ...columns, ...(isAbsent && { output: null }) };
+  const columns = columnsFrom(response, { ...ending, error, unknown, output: value ?? output }, nameOfOther);
+  const isAbsent = Object.entries(response).some(([name, cell]) => cell === false && presence.test(name));
+  return isAbsent ? { ...columns, output: null } : columns;
 }
 
 /** All fields of an object. Those with a role are named after it, since each kind of operation may call them otherwise. */
@@ -72,8 +90,10 @@ function columnsFrom(
   return Object.fromEntries(Object.entries(object).map(([name, cell]) => [columnOf(name), cell]));
 }
 
-/** The fields of a variant of a Rust enum, such as `{"Put":{"key":"x","value":1}}`. */
+/** The fields of a variant of a Rust enum, such as `{"Put":{"key":"x","value":1}}` or `{"Write":1}`. */
 function untagged(request: JsonObject): JsonObject | undefined {
-  const [[tag = '', fields] = [], ...others] = Object.entries(request);
-  return others.length === 0 && isObject(fields) && canonicalName(tag) ? { ...fields, f: tag } : undefined;
+  const [f = '', ...others] = Object.keys(request);
+  const value = field(request, f);
+  if (others.length > 0 || !canonicalName(f)) return undefined;
+  return isObject(value) ? { ...value, f } : { value, f };
 }

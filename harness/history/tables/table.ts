@@ -76,7 +76,7 @@ export class Table {
   }
 
   /** The same table with one column added or replaced. */
-  with(name: string, cellOf: (row: number) => Json): Table {
+  with(name: string, cellOf: (row: number) => Json | undefined): Table {
     const column = this.lines.map((_, row) => cellOf(row));
     return new Table(this.file, this.lines, new Map(this.columns).set(name, column));
   }

@@ -66,6 +66,18 @@ export const checkMessages = {
     es: ({ value, ifSo, otherwise }) =>
       `algunas operaciones no tienen valor, lo que puede significar ${value}, como con omitempty de Go; si es así, regístralo, o usa ${ifSo} para tratar ${value} como null; si no, usa ${otherwise}`,
   }),
+  'check.cas-without-result': entry({
+    en: () =>
+      "no cas has a result, and the history is valid if all were refused, as Go's omitempty would write it; record true or false for each cas",
+    es: () =>
+      'ningún cas tiene resultado, y el historial es válido si todos fueron rechazados, como lo escribiría omitempty de Go; registra true o false en cada cas',
+  }),
+  'check.cas-status': entry<Texts<'status' | 'otherwise'>>({
+    en: ({ status, otherwise }) =>
+      `false in column '${status}' may mean that a cas was refused, which would change the verdict; if it does, pass --columns swapped=${status}; if its outcome is unknown, pass ${otherwise}`,
+    es: ({ status, otherwise }) =>
+      `false en la columna '${status}' puede significar que un cas fue rechazado, lo que cambiaría el veredicto; si es así, usa --columns swapped=${status}; si su resultado se desconoce, usa ${otherwise}`,
+  }),
   'check.empty-token': entry<Texts<'f' | 'value' | 'ifEmpty' | 'otherwise'>>({
     en: ({ f, value, ifEmpty, otherwise }) =>
       `${f} returned ${value}, which was never added; if that value means "empty", pass ${ifEmpty}; if not, pass ${otherwise}`,

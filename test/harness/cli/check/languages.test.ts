@@ -29,6 +29,7 @@ const histories: Readonly<Record<string, readonly [valid: boolean, ...Call[]]>> 
   'a lost write': [false, put(1), get(1), get()],
   'a refused cas': [true, put(1), cas(1, 2, true), cas(1, 3, false), get(2)],
   'a refused cas that took effect': [false, put(1), cas(1, 2, true), cas(2, 3, false), get(3)],
+  'only a refused cas': [true, put(1), cas(2, 3, false), get(1)],
   'two swaps of one value': [false, put(1), cas(1, 2, true), cas(1, 3, true), get(3)],
   'a timeout': [true, put(1), put(2, true), get(1)],
   'a zero': [true, put(1), get(1), put(0), get(0), cas(0, 2, true), cas(2, 3, true), get(3)],
@@ -58,6 +59,10 @@ const times = (at: number, as = (time: number): unknown => time): object => ({
 const timed =
   (as: (time: number) => unknown): Writer =>
   (call, at) => ({ ...flat(call), ...times(at, as) });
+const rustResult: Writer = (call, at) => ({
+  result: call.timedOut ? { Err: 'Timeout' } : { Ok: call.swapped ?? result(call) ?? null },
+  ...times(at),
+});
 const twoDigits = (time: number): string => String(time).padStart(2, '0');
 
 function porcupine(
@@ -83,6 +88,7 @@ function porcupine(
   });
 }
 
+const noSwap = ['only a refused cas'];
 const numbered = { mapping: { operations: { 0: 'get', 1: 'put', 2: 'cas' } } };
 
 /** Each form, the histories that it cannot tell from others, and the options that it needs. */
@@ -90,14 +96,19 @@ const forms: Readonly<Record<string, readonly [Writer, unknown?: readonly string
   'a plain table': [timed((time) => time)],
   'Go structs': [porcupine(whole, whole)],
   'Go structs with Ok for a swap': [porcupine(whole, whole, { flag: 'Ok' })],
-  'Go structs with omitempty': [porcupine(omitted, omitted), ['a lost zero']],
-  'Go responses with omitempty': [porcupine(whole, omitted), ['a zero', 'a lost zero']],
+  'Go structs with omitempty': [porcupine(omitted, omitted), [...noSwap, 'a lost zero']],
+  'Go responses with omitempty': [porcupine(whole, omitted), [...noSwap, 'a zero', 'a lost zero']],
   'Go structs with omitempty, and Succeeded for a swap': [
     porcupine(omitted, omitted, { flag: 'Succeeded' }),
-    ['a refused cas that took effect', 'a lost zero'],
+    [...noSwap, 'a refused cas that took effect', 'a lost zero'],
   ],
+  'Go requests with omitempty': [porcupine(omitted, whole), ['a zero', 'a lost zero']],
   'Go enums': [porcupine(whole, whole, { isEnum: true }), [], numbered],
-  'Go enums with omitempty': [porcupine(omitted, omitted, { isEnum: true }), ['a lost zero'], numbered],
+  'Go enums with omitempty': [
+    porcupine(omitted, omitted, { isEnum: true }),
+    [...noSwap, 'a lost zero'],
+    numbered,
+  ],
   'Go rows whose ok is left out when false': [
     (call, at) => ({ ...flat(call), error: undefined, ...omitted({ ok: !call.timedOut }), ...times(at) }),
   ],
@@ -120,9 +131,21 @@ const forms: Readonly<Record<string, readonly [Writer, unknown?: readonly string
   "Rust's enums and Result": [
     (call, at) => ({
       op: { [{ get: 'Get', put: 'Put', cas: 'Cas' }[call.op]]: asked(call) },
-      result: call.timedOut ? { Err: 'Timeout' } : { Ok: call.swapped ?? result(call) ?? null },
-      ...times(at),
+      ...rustResult(call, at),
     }),
+  ],
+  "Rust's unit and tuple variants": [
+    (call, at) => ({
+      op: { get: 'Read', put: { Write: call.value }, cas: { Cas: [call.expected, call.value] } }[call.op],
+      ...rustResult(call, at),
+    }),
+  ],
+  "Rust's internally tagged enums": [
+    (call, at) => ({ op: { type: call.op, ...asked(call) }, ...rustResult(call, at) }),
+    ['a refused cas that took effect'],
+  ],
+  "Rust's Result beside plain fields": [
+    (call, at) => ({ op: call.op, ...asked(call), ...rustResult(call, at) }),
   ],
   "Rust's Duration": [timed((time) => ({ secs: time >> 1, nanos: time % 2 }))],
   "Rust's SystemTime": [timed((time) => ({ secs_since_epoch: 1_767_261_600, nanos_since_epoch: time }))],
@@ -151,7 +174,7 @@ describe('check on the records of other languages', () => {
           options,
         );
         assert.equal(row.valid, unknown.includes(name) ? 'unknown' : valid, name);
-        if (row.valid === 'unknown') assert.match(row.reasons.join(), /--mapping/, name);
+        if (row.valid === 'unknown') assert.match(row.reasons.join(), /--mapping|record true or false/, name);
       }
     });
 
@@ -172,6 +195,32 @@ describe('check on the records of other languages', () => {
     assert.match(reasons.join(), /key=Table\+key/);
     assert.equal(rowOf(rows, { columns: { key: 'Table+Key' } }).valid, true);
     assert.throws(() => rowOf(rows, { columns: { key: 'Table+Id' } }), /no column 'Id'/);
+  });
+
+  it('keeps the fields beside a nested request', () => {
+    const rows = [
+      { op: { type: 'put' }, key: 'a', value: 1 },
+      { op: { type: 'put' }, key: 'b', value: 2 },
+      { op: { type: 'get' }, key: 'a', result: 1 },
+    ].map((row, at) => ({ client: 0, ...row, ...times(at) }));
+    assert.equal(rowOf(rows).valid, true);
+    assert.equal(rowOf(rows.with(2, { ...rows[2]!, result: 2 } as (typeof rows)[2])).valid, false);
+  });
+
+  it('prefers a nested field to one of the same role, and names the other', () => {
+    const rows = nested(
+      [{ Op: 'put', Key: 'x', Value: 1 }, {}],
+      [{ Op: 'put', Key: 'x', Value: 2 }, { Err: 'timeout' }],
+      [{ Op: 'get', Key: 'x' }, { Value: 1 }],
+    ).map((row, at) => ({ ...row, error: null, key: `retry-${at}` }));
+    const { valid, warnings } = rowOf(rows);
+    assert.equal(valid, true);
+    assert.match(warnings.join(), /not checked: the field 'key'/);
+  });
+
+  it('does not take a value for a request, if --columns names the operation', () => {
+    const rows = [1, 2, 1].map((a, at) => ({ what: at < 2 ? 'write' : 'read', value: { a }, ...times(at) }));
+    assert.equal(rowOf(rows, { columns: { f: 'what' } }).valid, false);
   });
 
   it('suggests the column that holds written values as the result', () => {
