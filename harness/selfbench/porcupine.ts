@@ -1,11 +1,12 @@
 /**
- * Times `check` against Porcupine on the same Jepsen logs of a CAS register, as whole processes that alternate. The user supplies
+ * Times `check` against Porcupine on the same Jepsen histories of a CAS register, or etcd reports, as whole processes that alternate. The user supplies
  * the peer: an executable that takes log paths as arguments and prints one line for each, `true` or `false`.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { HarnessError, UsageError } from '../contract/exit.ts';
+import { clientFilesIn } from '../history/formats/etcdReport.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { isExecutable } from '../runtime/netns/systemPath.ts';
 import { median } from '../base/median.ts';
@@ -26,7 +27,7 @@ export interface PorcupineSettings {
   /** The command that starts `check`. */
   readonly check: readonly string[];
   readonly peer: string;
-  /** Log files, or folders whose *.log files are used. */
+  /** Files, etcd reports, or other folders, whose *.log and *.edn files are used. */
   readonly logs: readonly string[];
   readonly rounds: number;
   /** Whether `check` explains the violations. Otherwise it runs with `--brief`. */
@@ -56,7 +57,7 @@ export async function benchPorcupine(settings: PorcupineSettings): Promise<Porcu
   const peer = executableAt(settings.peer);
   const files = logFiles(settings.logs);
   // `check` rejects an empty file, and Porcupine's test data has one (etcd_095.log).
-  const empty = files.filter((file) => readFileSync(file, 'latin1').trim() === '');
+  const empty = files.filter((file) => !isReport(file) && readFileSync(file, 'latin1').trim() === '');
   const logs = files.filter((file) => !empty.includes(file));
   if (logs.length === 0) throw new UsageError('all logs are empty');
   const run = async (name: string, command: readonly string[], parse: Parser): Promise<TimedCheck> => {
@@ -71,7 +72,7 @@ export async function benchPorcupine(settings: PorcupineSettings): Promise<Porcu
   };
   const rounds: PorcupineRound[] = [];
   while (rounds.length < settings.rounds) {
-    const command = [...check, '--spec', 'cas-register'];
+    const command = logs.some(isReport) ? check : [...check, '--spec', 'cas-register'];
     const ordeal = await (settings.explain
       ? run('check', command, parseExplained)
       : run('check', [...command, '--brief'], parseCheck));
@@ -97,6 +98,8 @@ function executableAt(path: string): string {
   return resolve(path);
 }
 
+const isReport = (path: string): boolean => statSync(path).isDirectory() && clientFilesIn(path).length > 0;
+
 function logFiles(paths: readonly string[]): readonly string[] {
   if (paths.length === 0)
     throw new UsageError(
@@ -105,9 +108,10 @@ function logFiles(paths: readonly string[]): readonly string[] {
   return paths.flatMap((path) => {
     const stat = statSync(path, { throwIfNoEntry: false });
     if (stat === undefined) throw new UsageError(`${path} does not exist`);
-    if (!stat.isDirectory()) return [resolve(path)];
-    const names = readdirSync(path).filter((name) => name.endsWith('.log'));
-    if (names.length === 0) throw new UsageError(`${path} contains no *.log files`);
+    if (!stat.isDirectory() || isReport(path)) return [resolve(path)];
+    const names = readdirSync(path).filter((name) => /\.(?:log|edn)$/.test(name));
+    if (names.length === 0)
+      throw new UsageError(`${path} contains no *.log files, no *.edn files and no etcd report`);
     return names.sort().map((name) => resolve(path, name));
   });
 }

@@ -43,6 +43,27 @@ describe('bench:porcupine', () => {
     assert(summary.ordeal.cpuMs > 0);
   });
 
+  it('takes EDN files and the folder of an etcd report', async () => {
+    writeFileSync(
+      join(folder, 'a.edn'),
+      '[0 :invoke :write 1] [0 :ok :write 1] [0 :invoke :read nil] [0 :ok :read 1]',
+    );
+    const report = join(folder, 'report');
+    mkdirSync(join(report, 'client-0'), { recursive: true });
+    const range = {
+      ClientId: 0,
+      Input: { Type: 'range', Range: { Start: 'a' } },
+      Call: 1,
+      Output: { Revision: 7 },
+      Return: 2,
+    };
+    writeFileSync(join(report, 'client-0', 'operations.json'), JSON.stringify(range));
+    writePeer('echo true; echo false');
+    const { code, stdout, stderr } = await bench(peer, folder, report);
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /verdicts agree on all 2 logs/);
+  });
+
   it('reads the same verdicts from the explanations', async () => {
     writePeer('echo true; echo false');
     const { code, stdout, stderr } = await bench(peer, logs, '--explain');
