@@ -19,7 +19,7 @@ import { runChecks, unknownReasons, type CheckOutcome } from '../verdict/runChec
 import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
 import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
-import { isKeyValue, observes, valueFlow } from './valueFlow.ts';
+import { isKeyValue, observes, readsNilOnlyAtFirst, valueFlow } from './valueFlow.ts';
 import { zeroStartOf } from './zeroStart.ts';
 
 /** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */
@@ -198,6 +198,8 @@ function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): 
   if (valid !== true || spec.accesses === undefined) return [];
   if (options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown') return [];
   const strict = { ...input, history: history.readAs({ ...history.reading, nilRead: 'value' }) };
+  const isPlain = options.mapping.initial === undefined && input.plan.levels.join() === 'linearizable';
+  if (isPlain && readsNilOnlyAtFirst(strict.history, spec)) return [];
   const ifStrict = verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) });
   if (ifStrict === true || !observes(strict.history, spec, null)) return [];
   if (ifStrict === 'unknown') return [message('check.nil-ignored')];

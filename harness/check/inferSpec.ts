@@ -30,10 +30,11 @@ export function inferSpecs(history: History, initial: Json = null): readonly Seq
   // Both sets and counters have `add` and `read`, so tell them apart by their values: a set is read as a list.
   const accepts = (one: History, spec: SequentialSpec): boolean =>
     mismatchOf(one, spec, sampleMax) === undefined;
-  const isCanonical = candidates.some((spec) => accepts(history, spec));
+  const asRecorded = candidates.filter((spec) => accepts(history, spec));
+  const isCanonical = asRecorded.length > 0;
   const normalized = (spec: SequentialSpec): History =>
     isCanonical ? history : normalizeOutputs(history, spec);
-  const accepting = candidates.filter((spec) => accepts(normalized(spec), spec));
+  const accepting = isCanonical ? asRecorded : candidates.filter((spec) => accepts(normalized(spec), spec));
   const recognised = accepting.filter((spec) => isRecognised(history, spec));
   if (recognised.length > 0) return recognised;
   // Without writes there are no shapes to compare.

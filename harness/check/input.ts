@@ -7,12 +7,14 @@ import { withKeysOfCas } from '../history/casKeys.ts';
 import { changedWrite } from '../history/changedWrites.ts';
 import type { History } from '../history/columns/history.ts';
 import { withElementsOfRows } from '../history/elementsOfRows.ts';
+import { etcdReport } from '../history/formats/etcdReport.ts';
 import { onlyFinalReads } from '../history/formats/finalReads.ts';
 import { HistoryFileError } from '../history/historyWriter.ts';
 import { normalizeOutputs } from '../history/normalizeOutputs.ts';
 import { counterIn, normalizeNames, renamed } from '../history/operationNames.ts';
 import { readResults, type ReadResults } from '../history/unclearResults.ts';
 import { counter } from '../specs/counter.ts';
+import { etcd } from '../specs/etcd.ts';
 import { specs, whyNotInitial } from '../specs/index.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import type { CheckPlan } from '../verdict/checkPlan.ts';
@@ -42,7 +44,7 @@ export interface CheckInput {
 export function checkInputOf(recording: Recording, options: InputOptions): CheckInput {
   const custom = customInputOf(recording, options);
   if (custom !== undefined) return custom;
-  const { path, file, run } = recording.source;
+  const { path, file, format, run } = recording.source;
   const { initial, nulls = [], operations, spec: given } = options.mapping;
   const recorded = withKeys(recording, renamed(recording.history, recording.mapped ? undefined : operations));
   const name = given ?? run?.workload.spec;
@@ -59,8 +61,10 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   const canonical = run ? relevant : normalizeOutputs(read.history, spec);
   const history = run ? relevant : withElementsOfRows(canonical, spec);
   // In a run, a response that the workload's spec does not expect is the program's doing, and the file is sound.
+  // The reader of etcd's reports builds every value itself.
+  const isSound = spec.name === run?.workload.spec || (format === etcdReport && spec === etcd);
   const mismatch =
-    (spec.name === run?.workload.spec ? undefined : mismatchOf(history, spec)) ??
+    (isSound ? undefined : mismatchOf(history, spec)) ??
     (recording.repeatsArguments && !run ? changedWrite(history, spec) : undefined);
   if (mismatch) throw new HistoryFileError(file, recording.lineOf(mismatch.index), mismatch.problem);
   // An unclear result may be what shows that the spec is the wrong one.

@@ -169,6 +169,21 @@ export function observes(history: History, spec: SequentialSpec, value: Json): b
   return isFound;
 }
 
+/** Whether every read of null began before anything else had succeeded on its key. Such reads fit at the start of any order. */
+export function readsNilOnlyAtFirst(history: History, spec: SequentialSpec): boolean {
+  const { length, f, key, output, outcome, start, end } = history.operations;
+  const kinds = kindsOf(history, spec);
+  const firstEnd = new Map<number | undefined, number>();
+  for (let row = 0; row < length; row++) {
+    if (outcome[row] !== okOutcome) continue;
+    const ended = firstEnd.get(key[row]) ?? Infinity;
+    if (kinds[f[row]!] === 'read' && output[row] === nullId) {
+      if (ended < start[row]!) return false;
+    } else if (end[row]! < ended) firstEnd.set(key[row], end[row]!);
+  }
+  return true;
+}
+
 /** Whether every operation reads or replaces a whole value. */
 export function isKeyValue({ operations, events }: History, { accesses }: SequentialSpec): boolean {
   return [...new Set(operations.f)].every((id) => accesses?.[events.fNames.get(id)] !== undefined);

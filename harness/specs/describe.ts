@@ -137,5 +137,14 @@ export function keyText(key: Json): string {
 /** Deep equality of JSON values. */
 export function sameValue(a: Json, b: Json): boolean {
   if (a === b) return true;
-  return typeof a === 'object' && typeof b === 'object' && nameOfValue(a) === nameOfValue(b);
+  if (isPlain(a) || isPlain(b)) return false;
+  if (isObject(a) && isObject(b)) {
+    const names = Object.keys(a);
+    return (
+      names.length === Object.keys(b).length &&
+      names.every((name) => Object.hasOwn(b, name) && sameValue(a[name]!, b[name]!))
+    );
+  }
+  if (isObject(a) || isObject(b)) return false;
+  return a.length === b.length && a.every((item, at) => sameValue(item, b[at]!));
 }

@@ -39,14 +39,17 @@ interface Store {
   readonly compacted: number;
   /** The store at the previous revision. A function, so that serializing a state does not serialize its past. */
   readonly previous?: () => Store;
-  /** A 128-bit hash of the entries at all earlier revisions, which would make a name too long. */
+  /** A 128-bit hash of all changes so far. It stands for the entries at every revision, which would make a name too long. */
   readonly past: string;
 }
 
 /** Links a changed store to the one that it replaces, if it has a new revision. */
 function following(before: Store, store: Store): Store {
   if (store.revision === before.revision) return store;
-  return { ...store, previous: () => before, past: hashOf(before.past + JSON.stringify(before.entries)) };
+  const written = store.entries.filter((entry) => entry[2] === store.revision);
+  const keys = new Set(store.entries.map((entry) => entry[0]));
+  const deleted = before.entries.filter((entry) => !keys.has(entry[0])).map((entry) => entry[0]);
+  return { ...store, previous: () => before, past: hashOf(before.past + JSON.stringify([written, deleted])) };
 }
 
 /** Four independent 32-bit lanes, each mixed as in MurmurHash3. */
@@ -179,7 +182,8 @@ function step(store: Store, input: Input, output: Output): Store | 'inconsistent
   if (applied === 'inconsistent') return output === 'unknown' ? store : applied;
   const [next, result] = applied;
   if (output === 'unknown') return next;
-  return sameValue(output.value, asDetailedAs(output.value, result)) ? next : 'inconsistent';
+  const { value } = output;
+  return sameValue(value, result) || sameValue(value, asDetailedAs(value, result)) ? next : 'inconsistent';
 }
 
 export const etcd: SequentialSpec<Store> = {
@@ -208,8 +212,7 @@ export const etcd: SequentialSpec<Store> = {
   init: () => ({ revision: 1, entries: [], leases: [], compacted: -1, past: '' }),
   startsEmpty: true,
   step,
-  nameOf: ({ revision, entries, leases, compacted, past }) =>
-    JSON.stringify([revision, entries, leases, compacted, past]),
+  nameOf: ({ revision, leases, compacted, past }) => JSON.stringify([revision, leases, compacted, past]),
   describeState: ({ revision, entries, compacted }) =>
     `revision ${revision}${compacted < 0 ? '' : `, compacted at ${compacted}`} {${entries.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(', ')}}`,
   byKey: false,

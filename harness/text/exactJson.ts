@@ -96,6 +96,7 @@ function textOf(value: Json, exactFields?: ReadonlySet<string>): string {
 
 /** Whether `text` is a number stored as a string, or an escaped string that looks like one. */
 function isNumber(text: string): boolean {
+  if (!text.endsWith('N') && !text.endsWith('M')) return false;
   const number = /^(-?\d[-\d.e]*)([NM])\2*$/.exec(text);
   return number !== null && exactNumber(number[1] ?? '') === `${number[1]}${number[2]}`;
 }

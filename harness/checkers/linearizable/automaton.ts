@@ -170,14 +170,14 @@ export class Automaton {
 
   private fillNextCode(): void {
     const code = this.filledCount++;
-    const { input, output } = this.operation(code);
     this.needs[code] = none;
     this.avoids[code] = none;
     this.leaves[code] = grown;
     this.charge(wordsPerCode);
-    const isObserver = this.spec.observers.includes(input.f);
+    const isObserver = this.isObserver(code);
     this.observes[code] = isObserver ? 1 : 0;
     if (!this.spec.footprint) return;
+    const { input, output } = this.operation(code);
     try {
       const footprint = this.spec.footprint(input, output);
       if ('needs' in footprint) this.needs[code] = this.numberOf(footprint.needs);
