@@ -17,17 +17,19 @@ export function canonicalText(value: Json, nesting = 0): string {
   if (value === null || typeof value !== 'object') return textOfPrimitive(value);
   if (nesting === nestingMax) throw new InvalidValue(`the value is nested deeper than ${nestingMax} levels`);
   if (Array.isArray(value)) {
-    const items = (value as readonly Json[]).map((item) => canonicalText(item, nesting + 1));
-    return `[${items.join()}]`;
+    let items = '';
+    for (const item of value as readonly Json[]) items += (items && ',') + canonicalText(item, nesting + 1);
+    return `[${items}]`;
   }
   const fields = value as Readonly<Record<string, Json | undefined>>;
-  const texts: string[] = [];
-  for (const name of Object.keys(fields).sort(byCodeUnits)) {
+  let texts = '';
+  for (const name of Object.keys(fields).sort()) {
     const field = fields[name];
     // Omit undefined fields, as JSON.stringify does.
-    if (field !== undefined) texts.push(`${JSON.stringify(name)}:${canonicalText(field, nesting + 1)}`);
+    if (field !== undefined)
+      texts += `${texts && ','}${JSON.stringify(name)}:${canonicalText(field, nesting + 1)}`;
   }
-  return `{${texts.join()}}`;
+  return `{${texts}}`;
 }
 
 /** Throws InvalidValue for a number that JSON cannot represent, such as the result of parsing 1e999. */
@@ -45,8 +47,4 @@ function textOfPrimitive(value: null | boolean | number | string): string {
   const text = JSON.stringify(value) as string | undefined;
   if (text === undefined) throw new InvalidValue(`the value is not JSON: ${typeof value}`);
   return text;
-}
-
-function byCodeUnits(a: string, b: string): number {
-  return a < b ? -1 : 1;
 }

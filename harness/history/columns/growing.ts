@@ -9,16 +9,14 @@ interface NumberArray {
 export class GrowableArray<A extends NumberArray> {
   length = 0;
   private array: A;
-  private readonly make: new (length: number) => A;
 
   /** `capacity` is the initial capacity, and must be at least 1. */
   constructor(make: new (length: number) => A, capacity = 64) {
-    this.make = make;
     this.array = new make(capacity);
   }
 
   push(value: number): void {
-    if (this.length === this.array.length) this.array = enlarged(this.array, this.make);
+    if (this.length === this.array.length) this.array = enlarged(this.array);
     this.array[this.length++] = value;
   }
 
@@ -33,8 +31,8 @@ export class GrowableArray<A extends NumberArray> {
 }
 
 /** A copy with twice the capacity. */
-export function enlarged<A extends NumberArray>(array: A, make: new (length: number) => A): A {
-  const larger = new make(2 * array.length);
+export function enlarged<A extends NumberArray>(array: A): A {
+  const larger = new (array.constructor as new (length: number) => A)(2 * array.length);
   larger.set(array);
   return larger;
 }

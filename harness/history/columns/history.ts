@@ -17,7 +17,7 @@ import {
   type Refusal,
 } from '../../contract/event.ts';
 import { Errors } from './errors.ts';
-import { EventColumns } from './eventColumns.ts';
+import { enlarged } from './growing.ts';
 import {
   nemesisProcess,
   opTypes,
@@ -185,6 +185,14 @@ export class History {
   }
 }
 
+type Columns = Pick<Events, 'type' | 'process' | 'f' | 'key' | 'value' | 'node' | 'timeNs'>;
+
+function mapColumns(columns: Columns, change: (column: Columns[keyof Columns]) => unknown): Columns {
+  return Object.fromEntries(
+    Object.entries(columns).map(([name, column]) => [name, change(column)]),
+  ) as Columns;
+}
+
 /** Builds the columns of a history from events. */
 export class HistoryBuilder {
   readonly fNames = new Names();
@@ -196,17 +204,21 @@ export class HistoryBuilder {
   readonly refusals = new Map<number, Refusal>();
   private readonly assumed = new Map<number, AssumedRefusal>();
   private readonly clientNames = new Map<number, string>();
-  private readonly columns: EventColumns;
+  private columns: Columns;
+  private rows = 0;
   /** For each key id, the number of events in which the key was not a string. */
   private readonly nonStringKeys: number[] = [];
 
   /** An accurate `eventsExpected` avoids copying as the columns grow. */
   constructor(eventsExpected = 256) {
-    this.columns = new EventColumns(Math.max(1, eventsExpected));
+    const capacity = Math.max(1, eventsExpected);
+    const ids = (): Int32Array => new Int32Array(capacity);
+    const [type, timeNs] = [new Uint8Array(capacity), new Float64Array(capacity)];
+    this.columns = { type, process: ids(), f: ids(), key: ids(), value: ids(), node: ids(), timeNs };
   }
 
   get length(): number {
-    return this.columns.length;
+    return this.rows;
   }
 
   /** Throws InvalidValue, and appends nothing, if the value cannot be stored. */
@@ -237,7 +249,16 @@ export class HistoryBuilder {
     timeNs: number,
     node: number = noName,
   ): void {
-    this.columns.push(type, process, f, key, value, timeNs, node);
+    const row = this.rows++;
+    if (row === this.columns.type.length) this.columns = mapColumns(this.columns, enlarged);
+    const { columns } = this;
+    columns.type[row] = type;
+    columns.process[row] = process;
+    columns.f[row] = f;
+    columns.key[row] = key;
+    columns.value[row] = value;
+    columns.node[row] = node;
+    columns.timeNs[row] = timeNs;
   }
 
   nameProcess(process: Process, name: string): void {
@@ -256,7 +277,8 @@ export class HistoryBuilder {
   /** Returns the history. The builder must not be used afterwards. */
   build(reading: Reading = defaultReading): History {
     const { length, fNames, keyNames, nodeNames, values, processes, clientNames, errors, refusals } = this;
-    const columns = this.columns.filled();
+    // Unused capacity takes address space but no memory.
+    const columns = mapColumns(this.columns, (column) => column.subarray(0, length));
     const twoKeys = this.findAmbiguousKey(columns.key);
     return new History(
       {

@@ -2,19 +2,12 @@
  * Scans the micro-operations of a transaction in its canonical text, such as `[["append",5,1],["r",5,[1,2]]]`. It
  * allocates nothing, because histories hold millions of them.
  */
+import { backslash, closeBrace, closeBracket, comma, openBrace, openBracket, quote } from './syntax.ts';
 
 /** Kinds of micro-operations. */
 export const readMicro = 0;
 export const appendMicro = 1;
 export const writeMicro = 2;
-
-const comma = 0x2c;
-const quote = 0x22;
-const openBracket = 0x5b;
-const closeBracket = 0x5d;
-const backslash = 0x5c;
-const openBrace = 0x7b;
-const closeBrace = 0x7d;
 
 /** A cursor over the micro-operations of a transaction. */
 export class MicroScanner {

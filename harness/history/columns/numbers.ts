@@ -56,7 +56,7 @@ export class Numbers {
   private growsTo(value: number): boolean {
     const { length } = this.direct;
     if (!isDirect(value, 2 * length) || length > sparsityMax * this.size) return false;
-    this.direct = enlarged(this.direct, Int32Array);
+    this.direct = enlarged(this.direct);
     return true;
   }
 

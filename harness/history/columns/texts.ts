@@ -86,7 +86,7 @@ export class Texts {
 
   private append(bytes: Uint8Array, from: number, to: number): void {
     const end = this.used + to - from;
-    while (end >= this.bytes.length) this.bytes = enlarged(this.bytes, Uint8Array);
+    while (end >= this.bytes.length) this.bytes = enlarged(this.bytes);
     this.starts.push(this.used);
     for (let at = from, own = this.used; at < to; at++, own++) this.bytes[own] = bytes[at] ?? 0;
     this.bytes[end] = 0;

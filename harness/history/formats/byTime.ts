@@ -38,7 +38,7 @@ export function byTime(history: History, isLoose = false): ByTime {
   const { length, timeNs } = events;
   const rank = new Int32Array(length);
   const process = Int32Array.from(events.process);
-  const rows = Int32Array.from(operations.start, (_, row) => row);
+  const rows = operations.start.map((_, row) => row);
   const startOf = (row: number): number => timeNs[operations.start[row] ?? 0] ?? 0;
   const endOf = (row: number): number => timeNs[operations.completion[row] ?? 0] ?? 0;
   rows.sort((a, b) => startOf(a) - startOf(b) || endOf(a) - endOf(b) || a - b);
@@ -69,7 +69,7 @@ export function byTime(history: History, isLoose = false): ByTime {
     process[completion] = lane.process;
     lane.rank = rank[completion] = lane.endsAt === at ? (rank[start] ?? 0) + 1 : 1;
   }
-  const origin = Int32Array.from(timeNs, (_, index) => index);
+  const origin = rank.map((_, index) => index);
   origin.sort((a, b) => (timeNs[a] ?? 0) - (timeNs[b] ?? 0) || (rank[a] ?? 0) - (rank[b] ?? 0) || a - b);
   return {
     events: reordered(withProcesses(events, process), origin),
@@ -114,6 +114,7 @@ export function reordered(events: Events, order: Int32Array): Events {
     if (text !== undefined) errors.add(index, errors.texts.idOf(text));
   }
   const { finalReads, logParts } = events;
+  const ids = (column: Int32Array): Int32Array => picked(column, new Int32Array(order.length), order);
   return {
     ...events,
     ...(finalReads && {
@@ -123,12 +124,21 @@ export function reordered(events: Events, order: Int32Array): Events {
     errors,
     ...(refusals.size > 0 && { refusals }),
     ...(assumed.size > 0 && { assumed }),
-    type: Uint8Array.from(order, (from) => events.type[from] ?? 0),
-    process: Int32Array.from(order, (from) => events.process[from] ?? 0),
-    f: Int32Array.from(order, (from) => events.f[from] ?? 0),
-    key: Int32Array.from(order, (from) => events.key[from] ?? 0),
-    value: Int32Array.from(order, (from) => events.value[from] ?? 0),
-    node: Int32Array.from(order, (from) => events.node[from] ?? 0),
-    timeNs: Float64Array.from(order, (from) => events.timeNs[from] ?? 0),
+    type: picked(events.type, new Uint8Array(order.length), order),
+    process: ids(events.process),
+    f: ids(events.f),
+    key: ids(events.key),
+    value: ids(events.value),
+    node: ids(events.node),
+    timeNs: picked(events.timeNs, new Float64Array(order.length), order),
   };
+}
+
+function picked<Column extends Record<number, number>>(
+  from: Column,
+  into: Column,
+  order: Int32Array,
+): Column {
+  for (let index = 0; index < order.length; index++) into[index] = from[order[index]!]!;
+  return into;
 }

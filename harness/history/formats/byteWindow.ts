@@ -15,6 +15,7 @@ export class ByteWindow {
   bytes: Buffer;
   end = 0;
   private isExhausted = false;
+  private text: string | undefined;
   private readonly source: ByteSource;
   private readonly defaultBytes: number;
 
@@ -25,12 +26,18 @@ export class ByteWindow {
     this.bytes = Buffer.allocUnsafe(Math.min(bytes, startBytes));
   }
 
+  /** The valid bytes, each as one character. */
+  get latin1(): string {
+    return (this.text ??= this.bytes.toString('latin1', 0, this.end));
+  }
+
   /**
    * Discards the bytes before `from`, which moves to 0, and reads more. At the end of the stream it appends one line
    * feed, so that the last token is terminated, and returns false from then on.
    */
   advance(from: number): boolean {
     if (this.isExhausted) return false;
+    this.text = undefined;
     const kept = this.end - from;
     const { length } = this.bytes;
     // Keep at least half of the window free for new bytes, so that rewinding costs no more than reading.

@@ -5,23 +5,13 @@
  * Malformed or non-canonical input is simply not recognized, and the caller falls back to the slow path.
  */
 import { nestingMax } from '../columns/canonical.ts';
+import * as ascii from '../columns/syntax.ts';
 
 /** Returned in place of a position. */
 export const unrecognised = -1;
 
-const quote = 0x22;
-const comma = 0x2c;
-const minus = 0x2d;
-const point = 0x2e;
-const zero = 0x30;
-const colon = 0x3a;
 const letterM = 0x4d;
 const letterN = 0x4e;
-const arrayStart = 0x5b;
-const backslash = 0x5c;
-const arrayEnd = 0x5d;
-const objectStart = 0x7b;
-const objectEnd = 0x7d;
 
 /** A double represents this many digits exactly. */
 const digitsMax = 15;
@@ -45,12 +35,12 @@ export class CanonicalJson {
     let number = 0;
     let next = at;
     for (; next - at <= digitsMax; next++) {
-      const digit = (bytes[next] ?? 0) - zero;
+      const digit = (bytes[next] ?? 0) - ascii.zero;
       if (!(digit >= 0 && digit <= 9)) break;
       number = 10 * number + digit;
     }
     const length = next - at;
-    if (length === 0 || length > digitsMax || (length > 1 && bytes[at] === zero)) return unrecognised;
+    if (length === 0 || length > digitsMax || (length > 1 && bytes[at] === ascii.zero)) return unrecognised;
     this.number = number;
     return next;
   }
@@ -59,11 +49,11 @@ export class CanonicalJson {
   endOfDecimal(at: number): number {
     const { bytes } = this;
     const end = this.endOfNatural(at);
-    if (end === unrecognised || bytes[end] !== point) return end;
+    if (end === unrecognised || bytes[end] !== ascii.point) return end;
     let number = this.number;
     let next = end + 1;
     for (; next - at <= digitsMax + 1; next++) {
-      const digit = (bytes[next] ?? 0) - zero;
+      const digit = (bytes[next] ?? 0) - ascii.zero;
       if (!(digit >= 0 && digit <= 9)) break;
       number = 10 * number + digit;
     }
@@ -75,7 +65,7 @@ export class CanonicalJson {
 
   /** The end of an optionally signed number. The caller must check what follows it. */
   endOfNumber(at: number): number {
-    if (this.bytes[at] !== minus) return this.endOfDecimal(at);
+    if (this.bytes[at] !== ascii.minus) return this.endOfDecimal(at);
     const end = this.endOfDecimal(at + 1);
     this.number = -this.number;
     return end;
@@ -86,8 +76,8 @@ export class CanonicalJson {
     const { bytes } = this;
     for (let next = at; ; next++) {
       const byte = bytes[next] ?? 0;
-      if (byte === quote) return next;
-      if (byte === backslash) {
+      if (byte === ascii.quote) return next;
+      if (byte === ascii.backslash) {
         if (isEscape[bytes[++next] ?? 0] === 0) return unrecognised;
       } else if (byte < 0x20) return unrecognised;
       else if (byte >= 0x80) this.hasNonAscii = true;
@@ -106,48 +96,48 @@ export class CanonicalJson {
   /** The end of the array or object that starts at `at`. */
   endOfContainer(at: number, nesting = 1): number {
     if (nesting > nestingMax) return unrecognised;
-    return this.bytes[at] === arrayStart
+    return this.bytes[at] === ascii.openBracket
       ? this.endOfArray(at + 1, nesting)
       : this.endOfObject(at + 1, nesting);
   }
 
   private endOfArray(first: number, nesting: number): number {
     const { bytes } = this;
-    if (bytes[first] === arrayEnd) return first + 1;
+    if (bytes[first] === ascii.closeBracket) return first + 1;
     for (let at = first; ; at++) {
       at = this.endOfItem(at, nesting);
       if (at === unrecognised) return unrecognised;
-      if (bytes[at] === arrayEnd) return at + 1;
-      if (bytes[at] !== comma) return unrecognised;
+      if (bytes[at] === ascii.closeBracket) return at + 1;
+      if (bytes[at] !== ascii.comma) return unrecognised;
     }
   }
 
   /** Field names must be unescaped ASCII in strictly ascending order, which also rules out duplicates. */
   private endOfObject(first: number, nesting: number): number {
     const { bytes } = this;
-    if (bytes[first] === objectEnd) return first + 1;
+    if (bytes[first] === ascii.closeBrace) return first + 1;
     let lastStart = 0;
     let lastEnd = -1;
     for (let at = first; ; at++) {
-      if (bytes[at] !== quote) return unrecognised;
+      if (bytes[at] !== ascii.quote) return unrecognised;
       const end = endOfPlainName(bytes, at + 1);
-      if (end === unrecognised || bytes[end + 1] !== colon) return unrecognised;
+      if (end === unrecognised || bytes[end + 1] !== ascii.colon) return unrecognised;
       if (lastEnd !== -1 && !isBefore(bytes, lastStart, lastEnd, at + 1, end)) return unrecognised;
       lastStart = at + 1;
       lastEnd = end;
       at = this.endOfItem(end + 2, nesting);
       if (at === unrecognised) return unrecognised;
-      if (bytes[at] === objectEnd) return at + 1;
-      if (bytes[at] !== comma) return unrecognised;
+      if (bytes[at] === ascii.closeBrace) return at + 1;
+      if (bytes[at] !== ascii.comma) return unrecognised;
     }
   }
 
   private endOfItem(at: number, nesting: number): number {
     const { bytes } = this;
     const byte = bytes[at];
-    if (byte === quote) return this.endOfText(at);
-    if (byte === arrayStart || byte === objectStart) return this.endOfContainer(at, nesting + 1);
-    if (byte === minus) return bytes[at + 1] === zero ? unrecognised : this.endOfNatural(at + 1);
+    if (byte === ascii.quote) return this.endOfText(at);
+    if (byte === ascii.openBracket || byte === ascii.openBrace) return this.endOfContainer(at, nesting + 1);
+    if (byte === ascii.minus) return bytes[at + 1] === ascii.zero ? unrecognised : this.endOfNatural(at + 1);
     if (byte !== undefined && byte <= 0x39) return this.endOfNatural(at);
     return endOfConstant(bytes, at);
   }
@@ -176,8 +166,8 @@ export function endOfLiteral(bytes: Uint8Array, at: number, literal: Uint8Array)
 function endOfPlainName(bytes: Uint8Array, at: number): number {
   for (let next = at; ; next++) {
     const byte = bytes[next] ?? 0;
-    if (byte === quote) return next;
-    if (byte < 0x20 || byte >= 0x80 || byte === backslash) return unrecognised;
+    if (byte === ascii.quote) return next;
+    if (byte < 0x20 || byte >= 0x80 || byte === ascii.backslash) return unrecognised;
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { cellsOf, delimiters, isRule } from '../../text/spreadsheet.ts';
 import { defaultReading } from '../columns/events.ts';
-import { rejecting } from '../historyWriter.ts';
+import { rejecting, type RejectAt } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
@@ -90,11 +90,7 @@ function isHeader(names: readonly string[]): boolean {
 }
 
 /** Rows whose quoted cells may span several lines. */
-function* cellRows(
-  lines: Iterator<Line>,
-  delimiter: string,
-  reject: (line: number, problem: string) => never,
-): Generator<CellRow> {
+function* cellRows(lines: Iterator<Line>, delimiter: string, reject: RejectAt): Generator<CellRow> {
   for (let next = lines.next(); next.done !== true; next = lines.next()) {
     const { number, isBroken = false } = next.value;
     if (isBroken) reject(number, notUtf8);

@@ -11,7 +11,8 @@ import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { withoutClientNotes } from './clientNotes.ts';
 import { withInvocations } from './completionsOnly.ts';
 import { EdnEvents, knownTokens } from './ednEvents.ts';
-import { EdnCursor, ended } from './ednCursor.ts';
+import { Cursor, ended } from './cursor.ts';
+import { EdnRepeats } from './ednRepeats.ts';
 import { EdnReader } from './ednReader.ts';
 import {
   closeBracket,
@@ -20,7 +21,7 @@ import {
   openBrace,
   openBracket,
   openParenthesis,
-} from './ednSyntax.ts';
+} from '../columns/syntax.ts';
 import { withoutDrains } from './drains.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
@@ -45,9 +46,10 @@ export function readEdn(
   reading?: Reading,
   windowBytes?: number,
 ): HistoryRead {
-  const reader = new EdnReader(new EdnCursor(new ByteWindow(source, windowBytes), file), knownTokens);
+  const reader = new EdnReader(new Cursor(new ByteWindow(source, windowBytes), file), knownTokens);
   const operations = new EdnEvents(reader, new HistoryBuilder());
-  readAll(reader, () => operations.read());
+  const repeats = new EdnRepeats(operations);
+  readAll(reader, () => repeats.read());
   return historyOfEvents(file, operations, reading);
 }
 

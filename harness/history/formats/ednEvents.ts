@@ -22,7 +22,7 @@ import {
   openBrace,
   openBracket,
   openParenthesis,
-} from './ednSyntax.ts';
+} from '../columns/syntax.ts';
 import { isTransaction, normalized, transactionF } from './transactions.ts';
 import { isHarmless, Unchecked } from './unchecked.ts';
 
@@ -54,7 +54,7 @@ const invokeToken = tokenOf('invoke');
 const noType = -1;
 const example = 'a map like {:process 0, :type :invoke, :f :read, :value nil}';
 
-/** An event whose value holds no text, and so needs no validation. The numbers are the builder's ids. */
+/** An event that needs no further validation. The numbers are the builder's ids. */
 export interface PlainEvent {
   readonly type: number;
   readonly f: number;
@@ -118,12 +118,22 @@ export class EdnEvents {
   }
 
   /** Appends a client's operation that the caller has parsed. */
-  appendPlain(line: number, process: number, { type, f, value, error }: PlainEvent): void {
+  appendPlain(line: number, process: number, { type, f, value, error }: PlainEvent, timeNs?: number): void {
     const { builder } = this;
     const index = builder.length;
     if (error !== undefined) builder.errors.add(index, builder.errors.texts.idOf(error));
-    builder.appendIds(type, builder.processes.codeOf(process), f, noName, value, index, noName);
+    builder.appendIds(type, builder.processes.codeOf(process), f, noName, value, timeNs ?? index, noName);
     this.lines.push(line);
+  }
+
+  /** The client's event that was just read, if `appendPlain` can repeat all of it. */
+  lastIfPlain(): PlainEvent | undefined {
+    const { builder, type, value, error } = this;
+    const marks = [this.finals, this.rewinds, this.rebalances, builder.refusals];
+    if (this.key !== undefined || this.node !== undefined || marks.some((one) => one.has(builder.length - 1)))
+      return undefined;
+    if (type === okType && this.ignored.length > 0) return undefined;
+    return { type, f: builder.fNames.idOf(this.requireF(0)), value, error };
   }
 
   private clear(): void {
@@ -212,16 +222,8 @@ export class EdnEvents {
     if (role === undefined) {
       const name = reader.tokens.get(field);
       const { key, value, output } = columnsOf([name]);
-      role =
-        key === name
-          ? 'key'
-          : value === name
-            ? 'value'
-            : output === name
-              ? 'output'
-              : isHarmless(name)
-                ? 'harmless'
-                : 'none';
+      const other = isHarmless(name) ? 'harmless' : 'none';
+      role = key ? 'key' : value ? 'value' : output ? 'output' : other;
       this.others.set(field, role);
     }
     if (role === 'value' && !this.hasValue) this.readValue();

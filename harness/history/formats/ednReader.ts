@@ -10,7 +10,7 @@ import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../base/json.ts';
 import { Names, nullId, type Values } from '../columns/interner.ts';
 import { nameOfValue } from '../../specs/describe.ts';
-import type { EdnCursor } from './ednCursor.ts';
+import type { Cursor } from './cursor.ts';
 import { EdnKinds } from './ednKinds.ts';
 import { characterOf, numberOf, unescaped } from './ednAtoms.ts';
 import {
@@ -33,7 +33,7 @@ import {
   space,
   underscore,
   zero,
-} from './ednSyntax.ts';
+} from '../columns/syntax.ts';
 import { isMicroName } from './transactions.ts';
 
 /** Integers with up to this many digits are exact in a double. */
@@ -42,7 +42,7 @@ const exactDigits = 15;
 const aString = 'a string';
 
 export class EdnReader {
-  readonly cursor: EdnCursor;
+  readonly cursor: Cursor;
   /** Whether a tag marked any value as a jepsen.independent tuple. */
   sawTupleTag = false;
   /** Whether the current form is part of an operation's value. */
@@ -52,7 +52,7 @@ export class EdnReader {
   readonly tokens = new Names();
 
   /** The `known` tokens get the first ids, starting at 0. */
-  constructor(cursor: EdnCursor, known: readonly string[] = []) {
+  constructor(cursor: Cursor, known: readonly string[] = []) {
     this.cursor = cursor;
     for (const token of known) this.tokens.idOf(token);
   }
@@ -137,11 +137,6 @@ export class EdnReader {
   isNumberAhead(first: number): boolean {
     const digit = first === minus || first === plus ? this.cursor.byteAt(this.cursor.at + 1) : first;
     return digit >= zero && digit <= nine;
-  }
-
-  /** The offset of the next byte. Valid until the window advances. */
-  get place(): number {
-    return this.cursor.at;
   }
 
   private discard(): void {

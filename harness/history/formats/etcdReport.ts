@@ -8,8 +8,9 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
 import type { EtcdCondition, EtcdOperation } from '../../specs/etcd.ts';
-import { defaultReading } from '../columns/events.ts';
+import { defaultReading, infoType, invokeType, okType } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';
+import { noName } from '../columns/interner.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import { withPossibleRevisions } from './etcdRevisions.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
@@ -80,13 +81,16 @@ function append(builder: HistoryBuilder, operation: JsonObject, unchecked: Unche
   const endNs = typeof end === 'number' ? end : isOpen ? call : undefined;
   if (!Number.isSafeInteger(process) || typeof call !== 'number' || typeof endNs !== 'number' || endNs < call)
     return 'expected ClientId, Call and Return to be numbers, and Return not to precede Call';
-  const event = { index: 0, process: process as number, ...request };
-  builder.append({ ...event, type: 'invoke', timeNs: call });
-  builder.append(
-    isOpen
-      ? { ...event, type: 'info', timeNs: endNs, ...(typeof error === 'string' && error !== '' && { error }) }
-      : { ...event, type: 'ok', timeNs: endNs, value: refusal ?? responseOf(input, output) },
-  );
+  const { values, errors } = builder;
+  const [code, f, argument] = [
+    builder.processes.codeOf(process as number),
+    builder.fNames.idOf(request.f),
+    values.idOf(request.value),
+  ];
+  builder.appendIds(invokeType, code, f, noName, argument, call);
+  if (typeof error === 'string' && error !== '') errors.add(builder.length, errors.texts.idOf(error));
+  const result = isOpen ? argument : values.idOf(refusal ?? responseOf(input, output));
+  builder.appendIds(isOpen ? infoType : okType, code, f, noName, result, endNs);
   return undefined;
 }
 
@@ -102,10 +106,14 @@ const listOf = (value: Json | undefined): readonly JsonObject[] =>
   Array.isArray(value) ? (value as readonly Json[]).map((each) => fieldsOf(each)) : [];
 
 /** Go serializes unset fields as zero values. */
-const withoutZeros = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
-  Object.fromEntries(
-    Object.entries(fields).filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value))),
-  ) as JsonObject;
+function withoutZeros(fields: Partial<JsonObject>): JsonObject {
+  const set: Record<string, Json> = {};
+  for (const name in fields) {
+    const value = fields[name];
+    if (value && !(Array.isArray(value) && value.length === 0)) set[name] = value;
+  }
+  return set;
+}
 
 const keyOf = (key: Json | undefined): string => (typeof key === 'string' ? key : '');
 

@@ -9,9 +9,7 @@ import { sameValue } from '../../specs/describe.ts';
 import type { EtcdOperation } from '../../specs/etcd.ts';
 import { History } from '../columns/history.ts';
 import { okOutcome } from '../columns/operations.ts';
-
-const listOf = (value: Json | undefined): readonly Json[] =>
-  Array.isArray(value) ? (value as readonly Json[]) : [];
+import { listOf } from './logOperations.ts';
 
 const putsIn = (operations: Json | undefined): Extract<EtcdOperation, { put: unknown }>['put'][] =>
   (listOf(operations) as readonly EtcdOperation[]).flatMap((each) => ('put' in each ? [each.put] : []));
@@ -25,6 +23,7 @@ export function withPossibleRevisions(history: History): History {
   /** For each event, the highest revision in any response so far. */
   const latest = new Float64Array(events.length);
   const transact = events.fNames.find('transact');
+  if (operations.f.every((f, row) => f !== transact || operations.outcome[row] === okOutcome)) return history;
   const compact = events.fNames.find('compact');
   const open: number[] = [];
   /** An open compaction can explain a later error, but only if its revision was created. */

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { ByteSource } from './byteWindow.ts';
-import { asUtf8, peeked } from './utf8.ts';
+import { asUtf8, peeked, sourceOf } from './utf8.ts';
 
 /** Called after each chunk with the total number of bytes read. */
 export type OnBytes = (bytes: number) => void;
@@ -98,15 +98,6 @@ function gunzipped(file: string, bytes: Buffer, finishFlush?: number): Buffer {
       );
     throw new UsageError(`${file} is a corrupt gzip file: ${messageOf(error)}`);
   }
-}
-
-function sourceOf(bytes: Buffer): ByteSource {
-  let at = 0;
-  return (into) => {
-    const count = bytes.copy(into, 0, at);
-    at += count;
-    return count;
-  };
 }
 
 function readAll(source: ByteSource): Buffer {

@@ -75,9 +75,18 @@ export function splitTuples(events: Events): Events {
   const value = new Int32Array(events.length);
   /** For each key id, whether the key is a string. */
   const kinds: boolean[] = [];
+  /** For each value id, the last event in which it was split, plus one. Most values recur. */
+  const splitAt = new Int32Array(events.values.size);
   for (let index = 0; index < events.length; index++) {
-    const given = events.values.get(events.value[index] ?? 0);
+    const whole = events.value[index] ?? 0;
     const isNemesis = events.process[index] === nemesisProcess;
+    const earlier = isNemesis ? -1 : splitAt[whole]! - 1;
+    if (earlier >= 0) {
+      key[index] = key[earlier]!;
+      value[index] = value[earlier]!;
+      continue;
+    }
+    const given = events.values.get(whole);
     const tuple = isNemesis ? undefined : tupleOf(given);
     if (!tuple && !isNemesis && events.type[index] === okType)
       throw new MalformedHistory(
@@ -85,6 +94,7 @@ export function splitTuples(events: Events): Events {
         `expected [key value] like the other values in this history, found ${JSON.stringify(given).slice(0, 60)}`,
       );
     if (tuple) {
+      splitAt[whole] = index + 1;
       const id = (key[index] = keyNames.idOf(keyText(tuple[0])));
       const isString = typeof tuple[0] === 'string';
       if ((kinds[id] ??= isString) !== isString)

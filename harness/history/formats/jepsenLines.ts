@@ -14,10 +14,10 @@ import { HistoryBuilder } from '../columns/history.ts';
 import { rejecting } from '../historyWriter.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { historyOfEvents } from './edn.ts';
-import { EdnCursor, ended } from './ednCursor.ts';
+import { Cursor, ended } from './cursor.ts';
 import { EdnEvents, knownTokens, type PlainEvent } from './ednEvents.ts';
 import { EdnReader } from './ednReader.ts';
-import { lineFeed } from './ednSyntax.ts';
+import { lineFeed } from '../columns/syntax.ts';
 import type { HistoryRead } from './format.ts';
 import { linesOf, notUtf8, sourceOfTexts, type Line } from './lines.ts';
 import { skippedOperation, Unchecked } from './unchecked.ts';
@@ -89,7 +89,7 @@ class LineParser {
   constructor(file: string, example: string) {
     this.example = example;
     this.window = new ByteWindow(sourceOfTexts(() => this.takeUnread()));
-    const reader = new EdnReader(new EdnCursor(this.window, file), knownTokens);
+    const reader = new EdnReader(new Cursor(this.window, file), knownTokens);
     this.events = new EdnEvents(reader, new HistoryBuilder());
   }
 

@@ -4,8 +4,18 @@
  */
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../base/json.ts';
-import { rejecting, type RejectAt } from '../historyWriter.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
+import { Cursor, ended, needsMore } from './cursor.ts';
+import {
+  closeBrace,
+  closeBracket,
+  colon,
+  comma,
+  lineFeed,
+  openBrace,
+  openBracket,
+  quote,
+} from '../columns/syntax.ts';
 import { microIn } from './transactions.ts';
 import type { Unchecked } from './unchecked.ts';
 
@@ -25,21 +35,6 @@ export const listNames: ReadonlySet<string> = new Set([
   'txns',
 ]);
 
-const objectBytesMax = 64 * 1024 * 1024;
-
-const lineFeed = 0x0a;
-const quote = 0x22;
-const comma = 0x2c;
-const colon = 0x3a;
-const arrayStart = 0x5b;
-const backslash = 0x5c;
-const arrayEnd = 0x5d;
-const objectStart = 0x7b;
-const objectEnd = 0x7d;
-
-/** Thrown at the end of the buffer. */
-const needsMore = new Error('more bytes are needed');
-
 /** O(bytes). A truncated entry at the end of the file is reported to `onTruncated` and dropped. */
 export function* jsonObjects(
   file: string,
@@ -47,25 +42,19 @@ export function* jsonObjects(
   onTruncated: (line: number) => void,
   unchecked?: Unchecked,
 ): Generator<ObjectText> {
-  const reject = rejecting(file);
-  const cursor = new Cursor(new ByteWindow(source), reject);
+  const cursor = new JsonCursor(new ByteWindow(source), file);
   /** The closing delimiters of the enclosing lists and objects. */
   const open: number[] = [];
   for (;;) {
-    const next = cursor.attempt(() => step(cursor, open, reject, unchecked));
-    if (next === undefined) break;
+    const next = cursor.attempt(() => step(cursor, open, unchecked));
+    if (next === ended) break;
     if (typeof next === 'object') yield next;
   }
   if (open.length > 0 || !cursor.isAtEnd()) onTruncated(cursor.line);
 }
 
 /** Consumes one token, or a whole object, which it returns. */
-function step(
-  cursor: Cursor,
-  open: number[],
-  reject: RejectAt,
-  unchecked?: Unchecked,
-): ObjectText | 'between' {
+function step(cursor: JsonCursor, open: number[], unchecked?: Unchecked): ObjectText | 'between' {
   const first = cursor.peek();
   const closing = open.at(-1);
   if (first === closing) {
@@ -73,29 +62,30 @@ function step(
     open.pop();
     return 'between';
   }
-  if (closing === objectEnd) return readField(cursor, open, unchecked);
-  if (first === arrayStart) {
+  if (closing === closeBrace) return readField(cursor, open, unchecked);
+  if (first === openBracket) {
     cursor.at++;
-    open.push(arrayEnd);
+    open.push(closeBracket);
     return 'between';
   }
-  if (first !== objectStart) return reject(cursor.line, `expected JSON objects, found ${cursor.excerpt()}`);
-  if (open.length === 0 && cursor.holdsList()) {
-    cursor.at++;
-    open.push(objectEnd);
-    return 'between';
-  }
+  if (first !== openBrace) cursor.reject(`expected JSON objects, found ${cursor.excerpt()}`);
   const { at, line } = cursor;
-  cursor.skipValue();
-  return { text: cursor.text(at), line };
+  if (open.length > 0) cursor.skipValue();
+  else if (cursor.skipUnlessList()) {
+    cursor.at = at + 1;
+    cursor.line = line;
+    open.push(closeBrace);
+    return 'between';
+  }
+  return { text: cursor.textFrom(at), line };
 }
 
 /** Reads a field of the enclosing object: enters the event list, and skips anything else. */
-function readField(cursor: Cursor, open: number[], unchecked?: Unchecked): 'between' {
+function readField(cursor: JsonCursor, open: number[], unchecked?: Unchecked): 'between' {
   const name = cursor.name();
-  if (listNames.has(name) && cursor.peek() === arrayStart) {
+  if (listNames.has(name) && cursor.peek() === openBracket) {
     cursor.at++;
-    open.push(arrayEnd);
+    open.push(closeBracket);
     return 'between';
   }
   const isList = cursor.isAtListOfObjects();
@@ -106,40 +96,12 @@ function readField(cursor: Cursor, open: number[], unchecked?: Unchecked): 'betw
   return 'between';
 }
 
-class Cursor {
-  at = 0;
-  line = 1;
-  private readonly window: ByteWindow;
-  private readonly reject: RejectAt;
-
-  constructor(window: ByteWindow, reject: RejectAt) {
-    this.window = window;
-    this.reject = reject;
-  }
-
-  /**
-   * Runs `read`, retrying with more bytes if it reaches the end of the buffer. Undefined at the end of the stream.
-   */
-  attempt<T>(read: () => T): T | undefined {
-    for (;;) {
-      const { at, line } = this;
-      try {
-        return read();
-      } catch (error) {
-        if (error !== needsMore) throw error;
-        this.line = line;
-        this.at = at;
-        if (this.window.end - at > objectBytesMax)
-          this.reject(line, `expected objects of at most ${objectBytesMax / 1024 / 1024} MB`);
-        if (!this.window.advance(at)) return undefined;
-        this.at = 0;
-      }
-    }
-  }
+class JsonCursor extends Cursor {
+  protected override readonly unit = 'objects';
 
   /** Whether only whitespace remains. */
   isAtEnd(): boolean {
-    return this.attempt(() => this.peek()) === undefined;
+    return this.attempt(() => this.peek()) === ended;
   }
 
   /** Skips whitespace and commas, and returns the next byte. */
@@ -153,65 +115,56 @@ class Cursor {
     throw needsMore;
   }
 
-  text(from: number): string {
+  textFrom(from: number): string {
     const bytes = this.window.bytes.subarray(from, this.at);
-    if (!isUtf8(bytes)) this.reject(this.line, 'expected UTF-8 text');
+    if (!isUtf8(bytes)) this.reject('expected UTF-8 text');
     return bytes.toString();
-  }
-
-  excerpt(): string {
-    const text = this.window.bytes.toString('utf8', this.at, Math.min(this.window.end, this.at + 60));
-    return `'${(text.split('\n')[0] ?? '').trimEnd()}'`;
   }
 
   /** Reads a field name and its colon. */
   name(): string {
-    if (this.peek() !== quote)
-      this.reject(this.line, `expected a quoted field name, found ${this.excerpt()}`);
+    if (this.peek() !== quote) this.reject(`expected a quoted field name, found ${this.excerpt()}`);
     const from = this.at + 1;
     this.skipString();
     const name = this.window.bytes.toString('utf8', from, this.at - 1);
-    if (this.peek() !== colon) this.reject(this.line, `expected a colon, found ${this.excerpt()}`);
+    if (this.peek() !== colon) this.reject(`expected a colon, found ${this.excerpt()}`);
     this.at++;
     return name;
   }
 
-  /** Whether the object at the cursor has a field with the event list. Does not advance. */
-  holdsList(): boolean {
-    const { at, line } = this;
+  /** Skips the object at the cursor, but stops and returns true at a field with the event list. */
+  skipUnlessList(): boolean {
     this.at++;
-    let isFound = false;
-    while (!isFound && this.peek() !== objectEnd) {
-      const isList = listNames.has(this.name()) && this.peek() === arrayStart;
+    while (this.peek() !== closeBrace) {
+      const isList = listNames.has(this.name()) && this.peek() === openBracket;
       if (!isList) this.skipValue();
       else {
         this.at++;
         const first = this.peek();
-        isFound = first === arrayEnd || (first === objectStart && !this.isMicro());
-        if (!isFound) this.skipRest(1);
+        if (first === closeBracket || (first === openBrace && !this.isMicro())) return true;
+        this.skipRest(1);
       }
     }
-    this.at = at;
-    this.line = line;
-    return isFound;
+    this.at++;
+    return false;
   }
 
   /** Advances only to the start of the value. */
   isAtListOfObjects(): boolean {
-    if (this.peek() !== arrayStart) return false;
+    if (this.peek() !== openBracket) return false;
     const { at, line } = this;
     this.at++;
     const first = this.peek();
     this.at = at;
     this.line = line;
-    return first === objectStart;
+    return first === openBrace;
   }
 
   /** Whether the object at the cursor is a micro-operation rather than an operation. Does not advance. */
   private isMicro(): boolean {
     const { at, line } = this;
     this.skipValue();
-    const text = this.text(at);
+    const text = this.textFrom(at);
     this.at = at;
     this.line = line;
     try {
@@ -224,45 +177,30 @@ class Cursor {
   /** Skips the value at the cursor. */
   skipValue(): void {
     const first = this.peek();
-    if (first === arrayStart || first === objectStart) {
+    if (first === openBracket || first === openBrace) {
       this.at++;
       this.skipRest(1);
     } else if (first === quote) this.skipString();
     else
-      for (let byte = first; byte > 0x20 && byte !== comma && byte !== objectEnd && byte !== arrayEnd;)
+      for (let byte = first; byte > 0x20 && byte !== comma && byte !== closeBrace && byte !== closeBracket;)
         byte = this.byteAt(++this.at);
   }
 
   /** Skips past `depth` closing delimiters. */
   private skipRest(depth: number): void {
     const { bytes, end } = this.window;
-    for (let left = depth; left > 0;) {
-      if (this.at >= end) throw needsMore;
-      const byte = bytes[this.at];
+    let { at } = this;
+    for (let left = depth; left > 0; at++) {
+      if (at >= end) throw needsMore;
+      const byte = bytes[at]!;
       if (byte === quote) {
+        this.at = at;
         this.skipString();
-        continue;
-      }
-      if (byte === lineFeed) this.line++;
-      else if (byte === arrayStart || byte === objectStart) left++;
-      else if (byte === arrayEnd || byte === objectEnd) left--;
-      this.at++;
+        at = this.at - 1;
+      } else if (byte === lineFeed) this.line++;
+      else if (byte === openBracket || byte === openBrace) left++;
+      else if (byte === closeBracket || byte === closeBrace) left--;
     }
-  }
-
-  private skipString(): void {
-    const { bytes, end } = this.window;
-    let at = this.at + 1;
-    for (; at < end && bytes[at] !== quote; at++) {
-      if (bytes[at] === backslash) at++;
-      else if (bytes[at] === lineFeed) this.line++;
-    }
-    if (at >= end) throw needsMore;
-    this.at = at + 1;
-  }
-
-  private byteAt(at: number): number {
-    if (at >= this.window.end) throw needsMore;
-    return this.window.bytes[at] ?? 0;
+    this.at = at;
   }
 }

@@ -12,6 +12,7 @@ import { parseEvent } from '../eventText.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import { describesTable } from '../tables/mapping.ts';
 import { fieldsOf } from '../../base/json.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { unrecognised } from './canonicalJson.ts';
 import { ConstantIndex } from './constantIndex.ts';
@@ -165,13 +166,8 @@ function holdsReplacement(event: unknown): boolean {
 
 const notJson = Symbol('not JSON');
 
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+export function isJson(text: string): boolean {
+  return orElse(() => JSON.parse(text) !== undefined, false);
 }
 
 function eventIn(line: string, reject: (problem: string) => never): unknown {

@@ -1,5 +1,6 @@
 /** The values of one line of JSON, located in its bytes without being parsed. */
 import { CanonicalJson, endOfConstant, unrecognised } from './canonicalJson.ts';
+import * as ascii from '../columns/syntax.ts';
 
 /** `rounded` is a number with more digits than a double keeps, and `spaced` an array or object as Python writes it. */
 export type Kind = 'null' | 'true' | 'false' | 'number' | 'rounded' | 'string' | 'container' | 'spaced';
@@ -14,21 +15,9 @@ export class Field {
   isDigits = false;
 }
 
-const lineFeed = 0x0a;
 const space = 0x20;
-const quote = 0x22;
-const comma = 0x2c;
-const point = 0x2e;
-const zero = 0x30;
-const nine = 0x39;
-const colon = 0x3a;
-const arrayStart = 0x5b;
-const backslash = 0x5c;
-const arrayEnd = 0x5d;
 const letterN = 0x6e;
 const letterT = 0x74;
-const objectStart = 0x7b;
-const objectEnd = 0x7d;
 
 const compactBytesMax = 1 << 16;
 /** Keeps a rounded number finite. */
@@ -51,18 +40,18 @@ export class FieldScanner {
     const { json } = this;
     const byte = bytes[at]!;
     field.start = at;
-    if (byte === quote) {
+    if (byte === ascii.quote) {
       const closing = json.endOfString(at + 1);
       field.kind = 'string';
       field.end = closing === unrecognised ? unrecognised : closing + 1;
-    } else if (byte <= nine) {
+    } else if (byte <= ascii.nine) {
       field.kind = 'number';
       field.end = json.endOfNatural(at);
-      field.isDigits = field.end !== unrecognised && bytes[field.end] !== point;
+      field.isDigits = field.end !== unrecognised && bytes[field.end] !== ascii.point;
       if (!field.isDigits) field.end = json.endOfNumber(at);
       field.number = json.number;
       if (field.end === unrecognised) return scanRounded(bytes, at, field);
-    } else if (byte === arrayStart || byte === objectStart) {
+    } else if (byte === ascii.openBracket || byte === ascii.openBrace) {
       field.kind = 'container';
       field.end = json.endOfContainer(at);
       if (field.end === unrecognised) return this.scanSpaced(bytes, at, field);
@@ -91,15 +80,15 @@ export class FieldScanner {
     let depth = 0;
     let isInString = false;
     let isEscaped = false;
-    for (let at = from; bytes[at] !== lineFeed && this.compactEnd < compactBytesMax; at++) {
+    for (let at = from; bytes[at] !== ascii.lineFeed && this.compactEnd < compactBytesMax; at++) {
       const byte = bytes[at]!;
       compact[this.compactEnd++] = byte;
       if (isEscaped) isEscaped = false;
-      else if (byte === quote) isInString = !isInString;
-      else if (isInString) isEscaped = byte === backslash;
-      else if (byte === arrayStart || byte === objectStart) depth++;
-      else if (byte === arrayEnd || byte === objectEnd) depth--;
-      else if ((byte === comma || byte === colon) && bytes[at + 1] === space) at++;
+      else if (byte === ascii.quote) isInString = !isInString;
+      else if (isInString) isEscaped = byte === ascii.backslash;
+      else if (byte === ascii.openBracket || byte === ascii.openBrace) depth++;
+      else if (byte === ascii.closeBracket || byte === ascii.closeBrace) depth--;
+      else if ((byte === ascii.comma || byte === ascii.colon) && bytes[at + 1] === space) at++;
       if (depth === 0) return at + 1;
     }
     return unrecognised;
@@ -109,8 +98,8 @@ export class FieldScanner {
 /** Scans a long unsigned number, such as a time since 1970 in nanoseconds. */
 function scanRounded(bytes: Buffer, at: number, field: Field): number {
   let end = endOfDigits(bytes, at);
-  if (end === unrecognised || (bytes[at] === zero && end > at + 1)) return unrecognised;
-  field.isDigits = bytes[end] !== point;
+  if (end === unrecognised || (bytes[at] === ascii.zero && end > at + 1)) return unrecognised;
+  field.isDigits = bytes[end] !== ascii.point;
   if (!field.isDigits) end = endOfDigits(bytes, end + 1);
   field.kind = 'rounded';
   field.end = end;
@@ -127,12 +116,12 @@ export function nearestDouble(bytes: Buffer, { start, end, isDigits }: Field): n
 
 function naturalIn(bytes: Buffer, start: number, end: number): number {
   let number = 0;
-  for (let at = start; at < end; at++) number = 10 * number + (bytes[at]! - zero);
+  for (let at = start; at < end; at++) number = 10 * number + (bytes[at]! - ascii.zero);
   return number;
 }
 
 function endOfDigits(bytes: Buffer, from: number): number {
   let at = from;
-  while (bytes[at]! >= zero && bytes[at]! <= nine) at++;
+  while (bytes[at]! >= ascii.zero && bytes[at]! <= ascii.nine) at++;
   return at === from ? unrecognised : at;
 }

@@ -1,5 +1,6 @@
 /** Splits a byte stream into lines. */
 import { isUtf8 } from 'node:buffer';
+import type { RejectAt } from '../historyWriter.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 
 /** No operation log has longer lines, so this rejects other files that lack line breaks. */
@@ -22,11 +23,7 @@ function lineIn(bytes: Buffer, number: number): Line {
 }
 
 /** Yields lines without terminators, numbered from 1. Calls `reject` if a line is too long. O(bytes). */
-export function* linesOf(
-  source: ByteSource,
-  reject: (line: number, problem: string) => never,
-  bytesMax = lineBytesMax,
-): Generator<Line> {
+export function* linesOf(source: ByteSource, reject: RejectAt, bytesMax = lineBytesMax): Generator<Line> {
   const window = new ByteWindow(source);
   let filled = window.bytes.subarray(0, 0);
   let number = 1;

@@ -15,10 +15,11 @@ import { messageOf } from '../../contract/exit.ts';
 import { defaultReading } from '../columns/events.ts';
 import { GrowableArray } from '../columns/growing.ts';
 import { HistoryBuilder } from '../columns/history.ts';
-import { HistoryFileError } from '../historyWriter.ts';
+import { rejecting, type RejectAt } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
+import { isJson } from './jsonl.ts';
 import { linesOf, type Line } from './lines.ts';
 import { pairedEvents } from './pairedEvents.ts';
 import { transactionF } from './transactions.ts';
@@ -97,9 +98,7 @@ class Transactions {
 
 /** Reads any of these forms. `file` is used in messages. O(bytes). */
 export function readSessions(file: string, source: ByteSource): HistoryRead {
-  const rejectAt = (line: number, problem: string): never => {
-    throw new HistoryFileError(file, line, problem);
-  };
+  const rejectAt = rejecting(file);
   const transactions = new Transactions();
   const lines = linesOf(source, rejectAt, documentBytesMax);
   let read: ((line: Line) => void) | undefined;
@@ -116,8 +115,6 @@ export function readSessions(file: string, source: ByteSource): HistoryRead {
   }
   return transactions.history(file);
 }
-
-type RejectAt = (line: number, problem: string) => never;
 
 /** `w(1,5,0,7)` */
 function calls(transactions: Transactions, rejectAt: RejectAt): (line: Line) => void {
@@ -261,15 +258,6 @@ function eventFields(event: Json): JsonObject {
   if (tagged === undefined) return fieldsOf(event);
   const { variable = null, version = null } = fieldsOf(tagged);
   return { write: read === undefined, variable, value: version };
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** Other formats also use tuples as events, so those match only inside a list of sessions. */

@@ -1,6 +1,7 @@
 /** Detects a stream's encoding from its first bytes and converts it to UTF-8, which all readers expect. */
 import { encodingOf, type Encoding } from '../../text/encoding.ts';
 import type { ByteSource } from './byteWindow.ts';
+import { sourceOfTexts } from './lines.ts';
 
 const chunkBytes = 1 << 16;
 /** If this many bytes contain a carriage return but no line feed, assume that the file has no line feeds. */
@@ -13,11 +14,11 @@ export function peeked(source: ByteSource, count: number): { head: Buffer; sourc
   const head = Buffer.allocUnsafe(count);
   let filled = 0;
   for (let more = -1; more !== 0 && filled < count; filled += more) more = source(head.subarray(filled));
-  return { head: head.subarray(0, filled), source: prepended(head.subarray(0, filled), source) };
+  return { head: head.subarray(0, filled), source: sourceOf(head.subarray(0, filled), source) };
 }
 
-/** Prepends bytes to a stream. */
-function prepended(bytes: Buffer, source: ByteSource): ByteSource {
+/** A stream of these bytes, and then those of `source`. */
+export function sourceOf(bytes: Buffer, source: ByteSource = () => 0): ByteSource {
   let rest = bytes;
   return (into) => {
     if (rest.length === 0) return source(into);
@@ -51,16 +52,14 @@ function decoded(given: ByteSource): ByteSource {
 function transcoded(source: ByteSource, encoding: Encoding['name']): ByteSource {
   const decoder = new TextDecoder(encoding, { ignoreBOM: true });
   const chunk = Buffer.alloc(chunkBytes);
-  let rest = Buffer.alloc(0);
   let isAtEnd = false;
-  return (into) => {
-    while (rest.length === 0 && !isAtEnd) {
+  return sourceOfTexts(() => {
+    let text = '';
+    while (text === '' && !isAtEnd) {
       const count = source(chunk);
       isAtEnd = count === 0;
-      rest = Buffer.from(decoder.decode(chunk.subarray(0, count), { stream: !isAtEnd }));
+      text = decoder.decode(chunk.subarray(0, count), { stream: !isAtEnd });
     }
-    const count = rest.copy(into);
-    rest = rest.subarray(count);
-    return count;
-  };
+    return text;
+  });
 }

@@ -111,11 +111,11 @@ export class TotalOrder {
   private link(a: number, b: number, label: number): void {
     const edge = this.edges++;
     if (edge === this.from.length) {
-      this.from = enlarged(this.from, Int32Array);
-      this.to = enlarged(this.to, Int32Array);
-      this.label = enlarged(this.label, Int32Array);
-      this.nextOut = enlarged(this.nextOut, Int32Array);
-      this.nextIn = enlarged(this.nextIn, Int32Array);
+      this.from = enlarged(this.from);
+      this.to = enlarged(this.to);
+      this.label = enlarged(this.label);
+      this.nextOut = enlarged(this.nextOut);
+      this.nextIn = enlarged(this.nextIn);
     }
     this.from[edge] = a;
     this.to[edge] = b;

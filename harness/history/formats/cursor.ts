@@ -1,11 +1,11 @@
 /**
- * The EDN reader's position in its input. It finds the ends of tokens and strings, and rewinds to retry when the
+ * A reader's position in its input, EDN or JSON. It finds the ends of tokens and strings, and rewinds to retry when the
  * buffer ends in the middle of a form.
  */
 import { isUtf8 } from 'node:buffer';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteWindow } from './byteWindow.ts';
-import { backslash, kinds, lineFeed, quote } from './ednSyntax.ts';
+import { backslash, kinds, lineFeed, quote } from '../columns/syntax.ts';
 
 /** Deeper nesting is rejected, because it could overflow the stack of code that traverses the value. */
 const depthMax = 100;
@@ -17,17 +17,19 @@ const excerptBytes = 60;
 /** Returned by `attempt` at the end of the stream. */
 export const ended = Symbol('the end of the stream');
 /** Thrown at the end of the buffer, and caught by `attempt`. */
-const needsMore = new Error('more bytes are needed');
+export const needsMore = new Error('more bytes are needed');
 
-export class EdnCursor {
+export class Cursor {
   /** The offset of the next byte in the window. Offsets are valid until the window advances. */
   at = 0;
   /** The 1-based line of the next byte. */
   line = 1;
-  private readonly window: ByteWindow;
+  readonly window: ByteWindow;
   private readonly file: string;
   /** The current nesting depth. */
   private depth = 0;
+  /** What is limited in size, for the message. */
+  protected readonly unit: string = 'an EDN form';
 
   constructor(window: ByteWindow, file: string) {
     this.window = window;
@@ -53,7 +55,7 @@ export class EdnCursor {
         this.at = at;
         this.depth = depth;
         if (this.window.end - at > formBytesMax)
-          this.reject(`expected an EDN form of at most ${formBytesMax / 1024 / 1024} MB`);
+          this.reject(`expected ${this.unit} of at most ${formBytesMax / 1024 / 1024} MB`);
         if (!this.window.advance(at)) return ended;
         this.at = 0;
       }

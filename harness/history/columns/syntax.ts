@@ -1,4 +1,4 @@
-/** Byte constants and character classes for EDN. */
+/** The bytes of EDN and JSON, and the character classes of EDN. */
 
 /** The class of each byte: 0 continues a token, and `space` and `delimiter` end it. */
 export const space = 1;
@@ -14,6 +14,8 @@ export const lineFeed = code('\n');
 export const quote = code('"');
 export const backslash = code('\\');
 export const hash = code('#');
+export const comma = code(',');
+export const point = code('.');
 export const colon = code(':');
 export const semicolon = code(';');
 export const underscore = code('_');

@@ -1,0 +1,44 @@
+/** Most lines of a history.edn repeat an earlier one, apart from their index, time and process. Those are not parsed again. */
+import { opTypes } from '../columns/events.ts';
+import type { EdnEvents, PlainEvent } from './ednEvents.ts';
+
+const natural = String.raw`(0|[1-9]\d{0,14})`;
+/** As Jepsen writes a client's event. */
+const line = new RegExp(
+  String.raw`\{:index ${natural}, :time ${natural}, :type :(${opTypes.join('|')}), :process ${natural}, ([^{}\n]{1,200})\}`,
+  'y',
+);
+/** Bounds the memory, and the time that is wasted on a file whose lines do not repeat. */
+const missesMax = 4096;
+
+export class EdnRepeats {
+  private readonly events: EdnEvents;
+  /** By type, and then by the text that follows the process. */
+  private readonly known = new Map<string, Map<string, PlainEvent>>(opTypes.map((type) => [type, new Map()]));
+  private misses = 0;
+
+  constructor(events: EdnEvents) {
+    this.events = events;
+  }
+
+  /** Like `EdnEvents.read`. */
+  read(): void {
+    const { events } = this;
+    const { cursor } = events.reader;
+    line.lastIndex = cursor.at;
+    const parts = this.misses < missesMax ? line.exec(cursor.window.latin1) : null;
+    const known = parts && this.known.get(parts[3]!);
+    const event = parts && known?.get(parts[5]!);
+    if (parts && event) {
+      events.hasIndexMismatch ||= Number(parts[1]) !== events.builder.length;
+      events.appendPlain(cursor.line, Number(parts[4]), event, Number(parts[2]));
+      cursor.at = line.lastIndex;
+      return;
+    }
+    events.read();
+    this.misses++;
+    if (!known || cursor.at !== line.lastIndex || /:(?:index|time|type|process)\b/.test(parts[5]!)) return;
+    const plain = events.lastIfPlain();
+    if (plain) known.set(parts[5]!, plain);
+  }
+}
