@@ -75,12 +75,12 @@ function storeAt(store: Store, revision: number): Store {
 type Result = Readonly<Record<string, Json>>;
 
 function get({ entries }: Store, { key, end, limit, keysOnly }: Get): Result {
-  const isIn = ([name]: Entry): boolean =>
+  const isIn = ({ 0: name }: Entry): boolean =>
     end === undefined ? name === key : name >= key && (end === '\0' || name < end);
   const found = entries.filter(isIn);
   const kvs = found
     .slice(0, limit)
-    .map(([name, value, revision, version]) => [name, keysOnly ? null : value, revision, version]);
+    .map((entry) => [entry[0], keysOnly ? null : entry[1], entry[2], entry[3]]);
   return { kvs, count: found.length };
 }
 
@@ -96,7 +96,7 @@ function transact(before: Store, { when = [], success = [], failure = [] }: Tran
   const results = (succeeded ? success : failure).map((operation): Json => {
     if ('get' in operation) return get(store, operation.get);
     const key = 'put' in operation ? operation.put.key : operation.delete;
-    const old = store.entries.find(([name]) => name === key);
+    const old = store.entries.find((entry) => entry[0] === key);
     const others = store.entries.filter((entry) => entry !== old);
     if ('delete' in operation) {
       if (old !== undefined) store = { ...store, revision, entries: others };
@@ -105,7 +105,9 @@ function transact(before: Store, { when = [], success = [], failure = [] }: Tran
     const { value, lease = null } = operation.put;
     if (lease !== null && !store.leases.includes(JSON.stringify(lease))) return null;
     const entry: Entry = [key, value, revision, (old?.[3] ?? 0) + 1, lease];
-    store = { ...store, revision, entries: [...others, entry].sort(([a], [b]) => (a < b ? -1 : 1)) };
+    const previous = others.findLastIndex((other) => other[0] < key);
+    others.splice(previous + 1, 0, entry);
+    store = { ...store, revision, entries: others };
     return null;
   });
   return [following(before, store), { succeeded, results }];
@@ -177,7 +179,18 @@ function asDetailedAs(actual: Json | undefined, expected: Json): Json {
   };
 }
 
+/**
+ * Whether a response is from another point in time, which rules out most steps without applying them. The first revision is left to
+ * `apply`, because a file's requests are validated there.
+ */
+function isFromOtherRevision(store: Store, { f }: Input, response: Json): boolean {
+  const { revision, error } = fieldsOf(response);
+  if (store.revision === 1 || error !== undefined || revision === store.revision) return false;
+  return f === 'range' || (f === 'transact' && revision !== store.revision + 1);
+}
+
 function step(store: Store, input: Input, output: Output): Store | 'inconsistent' {
+  if (output !== 'unknown' && isFromOtherRevision(store, input, output.value)) return 'inconsistent';
   const applied = apply(store, input);
   if (applied === 'inconsistent') return output === 'unknown' ? store : applied;
   const [next, result] = applied;
