@@ -11,7 +11,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { assert } from '../base/assert.ts';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
-import type { Op } from '../contract/event.ts';
+import { MalformedHistory, type Op } from '../contract/event.ts';
 import { textOfEvent } from './eventText.ts';
 
 /** The buffer is flushed after at most this time … */
@@ -95,6 +95,12 @@ export class HistoryFileError extends UsageError {
     this.line = line;
     this.problem = problem;
   }
+}
+
+/** Turns an error about an event into one about its line. */
+export function withLine(error: unknown, file: string, lineOf: (index: number) => number): unknown {
+  if (!(error instanceof MalformedHistory)) return error;
+  return new HistoryFileError(file, lineOf(error.index), error.message);
 }
 
 export type RejectAt = (line: number, problem: string) => never;

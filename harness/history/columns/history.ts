@@ -185,12 +185,12 @@ export class History {
   }
 }
 
-type Columns = Pick<Events, 'type' | 'process' | 'f' | 'key' | 'value' | 'node' | 'timeNs'>;
+const columnNames = ['type', 'process', 'f', 'key', 'value', 'node', 'timeNs'] as const;
+type Columns = Pick<Events, (typeof columnNames)[number]>;
+export type Column = Columns[keyof Columns];
 
-function mapColumns(columns: Columns, change: (column: Columns[keyof Columns]) => unknown): Columns {
-  return Object.fromEntries(
-    Object.entries(columns).map(([name, column]) => [name, change(column)]),
-  ) as Columns;
+export function mapColumns(columns: Columns, change: (column: Column) => Column): Columns {
+  return Object.fromEntries(columnNames.map((name) => [name, change(columns[name])])) as Columns;
 }
 
 /** Builds the columns of a history from events. */

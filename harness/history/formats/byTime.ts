@@ -8,7 +8,7 @@ import type { AssumedRefusal, Refusal } from '../../contract/event.ts';
 import { freeProcesses } from './retiredProcesses.ts';
 import { Errors } from '../columns/errors.ts';
 import { invokeType, nemesisProcess, okType, type Events } from '../columns/events.ts';
-import type { History } from '../columns/history.ts';
+import { mapColumns, type Column, type History } from '../columns/history.ts';
 import { noEvent } from '../columns/operations.ts';
 import { withProcesses } from '../clientNames.ts';
 
@@ -114,7 +114,7 @@ export function reordered(events: Events, order: Int32Array): Events {
     if (text !== undefined) errors.add(index, errors.texts.idOf(text));
   }
   const { finalReads, logParts } = events;
-  const ids = (column: Int32Array): Int32Array => picked(column, new Int32Array(order.length), order);
+  const picked = (column: Column): Column => column.map((_, at) => column[order[at]!]!);
   return {
     ...events,
     ...(finalReads && {
@@ -124,21 +124,6 @@ export function reordered(events: Events, order: Int32Array): Events {
     errors,
     ...(refusals.size > 0 && { refusals }),
     ...(assumed.size > 0 && { assumed }),
-    type: picked(events.type, new Uint8Array(order.length), order),
-    process: ids(events.process),
-    f: ids(events.f),
-    key: ids(events.key),
-    value: ids(events.value),
-    node: ids(events.node),
-    timeNs: picked(events.timeNs, new Float64Array(order.length), order),
+    ...mapColumns(events, picked),
   };
-}
-
-function picked<Column extends Record<number, number>>(
-  from: Column,
-  into: Column,
-  order: Int32Array,
-): Column {
-  for (let index = 0; index < order.length; index++) into[index] = from[order[index]!]!;
-  return into;
 }

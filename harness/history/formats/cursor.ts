@@ -36,10 +36,6 @@ export class Cursor {
     this.file = file;
   }
 
-  get bytes(): Buffer {
-    return this.window.bytes;
-  }
-
   /**
    * Runs `parse` from the current position, and retries with more bytes if it reaches the end of the buffer. At the
    * end of the stream, returns `ended` and consumes nothing.

@@ -5,23 +5,14 @@
 import type { Reading } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';
-import { HistoryFileError } from '../historyWriter.ts';
-import { MalformedHistory } from '../../contract/event.ts';
+import { withLine } from '../historyWriter.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { withoutClientNotes } from './clientNotes.ts';
 import { withInvocations } from './completionsOnly.ts';
 import { EdnEvents, knownTokens } from './ednEvents.ts';
 import { Cursor, ended } from './cursor.ts';
-import { EdnRepeats } from './ednRepeats.ts';
+import { readingRepeats } from './ednRepeats.ts';
 import { EdnReader } from './ednReader.ts';
-import {
-  closeBracket,
-  closeParenthesis,
-  hash,
-  openBrace,
-  openBracket,
-  openParenthesis,
-} from '../columns/syntax.ts';
 import { withoutDrains } from './drains.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
@@ -48,8 +39,7 @@ export function readEdn(
 ): HistoryRead {
   const reader = new EdnReader(new Cursor(new ByteWindow(source, windowBytes), file), knownTokens);
   const operations = new EdnEvents(reader, new HistoryBuilder());
-  const repeats = new EdnRepeats(operations);
-  readAll(reader, () => repeats.read());
+  readAll(reader, readingRepeats(operations));
   return historyOfEvents(file, operations, reading);
 }
 
@@ -97,9 +87,7 @@ export function historyOfEvents(file: string, operations: EdnEvents, reading?: R
       ],
     };
   } catch (error) {
-    if (error instanceof MalformedHistory)
-      throw new HistoryFileError(file, lineOf(error.index), error.message);
-    throw error;
+    throw withLine(error, file, lineOf);
   }
 }
 
@@ -129,14 +117,13 @@ function readAll(reader: EdnReader, readOperation: () => void): void {
 /** Enters the vector or list that encloses all operations, if there is one, and returns its closing delimiter. */
 function containerEnd(reader: EdnReader): string | undefined {
   const { at, line } = reader.cursor;
-  while (reader.peek() === hash) reader.tag();
-  const first = reader.peek();
-  if (first === openBracket || first === openParenthesis) {
+  const next = (): string => String.fromCharCode(reader.peek());
+  while (next() === '#') reader.tag();
+  const first = next();
+  if (first === '[' || first === '(') {
     reader.take();
-    const inner = reader.peek();
     // If it starts with anything else, it is a single operation: [process type f value].
-    const isContainer = [openBrace, openBracket, openParenthesis, hash, closeBracket, closeParenthesis];
-    if (isContainer.includes(inner)) return first === openBracket ? ']' : ')';
+    if ('{[(#])'.includes(next())) return first === '[' ? ']' : ')';
   }
   reader.cursor.at = at;
   reader.cursor.line = line;

@@ -104,7 +104,7 @@ export class EdnReader {
     const to = this.cursor.tokenEnd(from);
     if (to === from) this.cursor.reject(`expected a keyword, found ${this.cursor.excerpt()}`);
     this.cursor.at = to;
-    return this.tokens.idOfCanonical(this.cursor.bytes, from, to);
+    return this.tokens.idOfCanonical(this.cursor.window.bytes, from, to);
   }
 
   /** Reads a form and returns its id in `values`. Common values allocate no objects. */
@@ -113,7 +113,7 @@ export class EdnReader {
     if (first === quote) {
       const from = this.cursor.at;
       const id = this.cursor.skipString()
-        ? values.idOfCanonical(this.cursor.bytes, from, this.cursor.at)
+        ? values.idOfCanonical(this.cursor.window.bytes, from, this.cursor.at)
         : values.idOf(this.unescaped(from + 1, this.cursor.at - 1));
       this.recordKind(values.get(id) as string, aString);
       return id;
@@ -226,7 +226,7 @@ export class EdnReader {
     const isPlain = cursor.skipString();
     const to = cursor.at - 1;
     return this.recordKind(
-      isPlain ? cursor.bytes.toString('latin1', from, to) : this.unescaped(from, to),
+      isPlain ? cursor.window.bytes.toString('latin1', from, to) : this.unescaped(from, to),
       aString,
     );
   }
@@ -240,7 +240,7 @@ export class EdnReader {
   /** Decodes a string that contains escapes, control characters or non-ASCII bytes. */
   private unescaped(from: number, to: number): string {
     const { cursor } = this;
-    if (!isUtf8(cursor.bytes.subarray(from, to))) cursor.reject('expected UTF-8 text in a string');
+    if (!isUtf8(cursor.window.bytes.subarray(from, to))) cursor.reject('expected UTF-8 text in a string');
     const text = cursor.text(from, to);
     return (
       unescaped(text) ??
@@ -261,7 +261,7 @@ export class EdnReader {
   }
 
   private number(): Json {
-    const { bytes } = this.cursor;
+    const { bytes } = this.cursor.window;
     const isNegative = bytes[this.cursor.at] === minus;
     const from = this.cursor.at + (isNegative ? 1 : 0);
     let value = 0;
@@ -297,7 +297,7 @@ export class EdnReader {
   private symbol(): Json {
     const to = this.cursor.tokenEnd(this.cursor.at);
     if (to === this.cursor.at) this.cursor.reject(`expected a value, found ${this.cursor.excerpt()}`);
-    const symbol = this.tokens.get(this.tokens.idOfCanonical(this.cursor.bytes, this.cursor.at, to));
+    const symbol = this.tokens.get(this.tokens.idOfCanonical(this.cursor.window.bytes, this.cursor.at, to));
     if (!/^[\p{L}_*+!?<>=$%&|./'-]/u.test(symbol))
       this.cursor.reject(`expected a value, found ${this.cursor.excerpt()}`);
     this.cursor.at = to;

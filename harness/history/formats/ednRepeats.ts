@@ -11,23 +11,16 @@ const line = new RegExp(
 /** Bounds the memory, and the time that is wasted on a file whose lines do not repeat. */
 const missesMax = 4096;
 
-export class EdnRepeats {
-  private readonly events: EdnEvents;
+/** Returns a function like `events.read`. */
+export function readingRepeats(events: EdnEvents): () => void {
+  const { cursor } = events.reader;
   /** By type, and then by the text that follows the process. */
-  private readonly known = new Map<string, Map<string, PlainEvent>>(opTypes.map((type) => [type, new Map()]));
-  private misses = 0;
-
-  constructor(events: EdnEvents) {
-    this.events = events;
-  }
-
-  /** Like `EdnEvents.read`. */
-  read(): void {
-    const { events } = this;
-    const { cursor } = events.reader;
+  const seen = new Map<string, Map<string, PlainEvent>>(opTypes.map((type) => [type, new Map()]));
+  let misses = 0;
+  return () => {
     line.lastIndex = cursor.at;
-    const parts = this.misses < missesMax ? line.exec(cursor.window.latin1) : null;
-    const known = parts && this.known.get(parts[3]!);
+    const parts = misses < missesMax ? line.exec(cursor.window.latin1) : null;
+    const known = parts && seen.get(parts[3]!);
     const event = parts && known?.get(parts[5]!);
     if (parts && event) {
       events.hasIndexMismatch ||= Number(parts[1]) !== events.builder.length;
@@ -36,9 +29,9 @@ export class EdnRepeats {
       return;
     }
     events.read();
-    this.misses++;
+    misses++;
     if (!known || cursor.at !== line.lastIndex || /:(?:index|time|type|process)\b/.test(parts[5]!)) return;
     const plain = events.lastIfPlain();
     if (plain) known.set(parts[5]!, plain);
-  }
+  };
 }

@@ -2,10 +2,9 @@
 import { validateCompletions } from '../columns/completions.ts';
 import type { Reading } from '../columns/events.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { MalformedHistory } from '../../contract/event.ts';
 import { orElse } from '../../base/orElse.ts';
 import { History } from '../columns/history.ts';
-import { HistoryFileError } from '../historyWriter.ts';
+import { withLine } from '../historyWriter.ts';
 import { csv } from './csv.ts';
 import { edn } from './edn.ts';
 import { etcdReport } from './etcdReport.ts';
@@ -123,9 +122,7 @@ export function readHistoryFile(
     const warnings = [...read.warnings, warning];
     return { ...read, history, isTimeless, outOfOrderWarning: warning, lineOf, warnings };
   } catch (error) {
-    if (error instanceof MalformedHistory)
-      throw new HistoryFileError(file, lineOf(error.index), error.message);
-    throw error;
+    throw withLine(error, file, lineOf);
   }
 }
 

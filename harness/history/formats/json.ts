@@ -1,17 +1,18 @@
 /** Reads JSON events or operations: in an array, in an array inside an object, or one after another. */
 import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
+import { orElse } from '../../base/orElse.ts';
 import { parseBounded } from '../../text/exactJson.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { defaultReading } from '../columns/events.ts';
 import { GrowableArray } from '../columns/growing.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { parseEvent } from '../eventText.ts';
-import { HistoryFileError } from '../historyWriter.ts';
+import { HistoryFileError, rejecting } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead, RowsOf } from './format.ts';
 import { renumberedWarning } from './constantIndex.ts';
-import { appendEvent, countIgnoredFields } from './jsonEvent.ts';
+import { appendEvent, countIgnoredFields, excerpt } from './jsonEvent.ts';
 import { withinNesting } from './nesting.ts';
 import { jsonObjects, listNames, type ObjectText } from './jsonObjects.ts';
 import { isPorcupineCall, porcupineOperations } from './porcupineEvents.ts';
@@ -94,11 +95,7 @@ function readEvents(
       isRenumbered ||= index !== builder.length;
       event = { ...fieldsOf(event), index: builder.length };
     }
-    const reject = (problem: string): never => {
-      throw new HistoryFileError(file, piece.line, problem);
-    };
-    const shown = piece.text.length > 120 ? `'${piece.text.slice(0, 120)}…'` : `'${piece.text}'`;
-    appendEvent(builder, event, reject, shown);
+    appendEvent(builder, event, (problem) => rejecting(file)(piece.line, problem), excerpt(piece.text));
     countIgnoredFields(event, unchecked, piece.line);
     lines.push(piece.line);
   }
@@ -168,12 +165,8 @@ function isTableRow(fields: JsonObject): boolean {
 
 function startsWithTableRow(head: string): boolean {
   const [line = ''] = head.trimStart().split('\n');
-  try {
-    const fields = fieldsOf(JSON.parse(line) as Json);
-    return isPorcupineCall(fields) || isTableRow(fields);
-  } catch {
-    return false;
-  }
+  const fields = fieldsOf(orElse(() => JSON.parse(line) as Json, null));
+  return isPorcupineCall(fields) || isTableRow(fields);
 }
 
 const list = new RegExp(`"(?:${[...listNames].join('|')})"\\s*:\\s*\\[\\s*\\{\\s*"`);

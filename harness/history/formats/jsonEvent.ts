@@ -207,3 +207,5 @@ function rejectLargeProcess(event: unknown, reject: Reject): void {
       `process number ${client.slice(0, -1)} cannot be represented exactly; number the processes from 0`,
     );
 }
+
+export const excerpt = (text: string): string => `'${text.length > 120 ? `${text.slice(0, 120)}…` : text}'`;

@@ -4,6 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../base/json.ts';
+import { orElse } from '../../base/orElse.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { Cursor, ended, needsMore } from './cursor.ts';
 import {
@@ -167,11 +168,7 @@ class JsonCursor extends Cursor {
     const text = this.textFrom(at);
     this.at = at;
     this.line = line;
-    try {
-      return microIn(JSON.parse(text) as Json) !== undefined;
-    } catch {
-      return false;
-    }
+    return orElse(() => microIn(JSON.parse(text) as Json) !== undefined, false);
   }
 
   /** Skips the value at the cursor. */

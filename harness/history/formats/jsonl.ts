@@ -9,7 +9,7 @@ import { DuplicateName, TooDeep } from '../../text/exactJson.ts';
 import { defaultReading } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { parseEvent } from '../eventText.ts';
-import { HistoryFileError } from '../historyWriter.ts';
+import { HistoryFileError, rejecting } from '../historyWriter.ts';
 import { describesTable } from '../tables/mapping.ts';
 import { fieldsOf } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
@@ -19,7 +19,7 @@ import { ConstantIndex } from './constantIndex.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { readJson, rowsOfJson } from './json.ts';
-import { countIgnoredFields, example } from './jsonEvent.ts';
+import { countIgnoredFields, example, excerpt } from './jsonEvent.ts';
 import { JsonlScanner } from './jsonlScanner.ts';
 import { withinNesting } from './nesting.ts';
 import { pairedEvents } from './pairedEvents.ts';
@@ -127,9 +127,7 @@ function scanLines(target: Target, scanner: JsonlScanner, lines: Buffer): void {
 function readLine({ file, builder, blanks, indices, unchecked }: Target, bytes: Buffer): void {
   const line = bytes.toString();
   const number = blanks.lineOf(builder.length);
-  const reject = (problem: string): never => {
-    throw new HistoryFileError(file, number, problem);
-  };
+  const reject = (problem: string): never => rejecting(file)(number, problem);
   if (line.trim() === '') return blanks.add(builder.length);
   const found = withinNesting(file, number, () => eventIn(line, reject));
   if (found === notJson) reject(`expected one JSON object per line; found ${excerpt(line)}`);
@@ -178,8 +176,4 @@ function eventIn(line: string, reject: (problem: string) => never): unknown {
     if (error instanceof DuplicateName && isJson(line)) reject(`${error.message}; found ${excerpt(line)}`);
     return notJson;
   }
-}
-
-function excerpt(line: string): string {
-  return line === '' ? 'an empty line' : `'${line.length > 120 ? `${line.slice(0, 120)}…` : line}'`;
 }

@@ -2,9 +2,8 @@
  * Post-processes the events of a file: pairs them into operations, and renumbers processes that continue after an
  * `info`.
  */
-import { MalformedHistory } from '../../contract/event.ts';
 import { History } from '../columns/history.ts';
-import { HistoryFileError } from '../historyWriter.ts';
+import { withLine } from '../historyWriter.ts';
 import { withoutClientNotes } from './clientNotes.ts';
 import { withInvocations } from './completionsOnly.ts';
 import type { HistoryRead } from './format.ts';
@@ -27,9 +26,7 @@ export function pairedEvents(
   try {
     history.validate();
   } catch (error) {
-    if (error instanceof MalformedHistory)
-      throw new HistoryFileError(file, lineOfEvent(error.index), error.message);
-    throw error;
+    throw withLine(error, file, lineOfEvent);
   }
   const read = { isTimeless: invoked !== undefined, repeatsArguments: true, lineOf: lineOfEvent };
   if (!actsAfterInfo(history.events)) return { ...read, history, warnings };

@@ -1,5 +1,6 @@
 /** Lines that are recognised as repeats, against the same lines parsed in full. */
 import assert from 'node:assert/strict';
+import fc from 'fast-check';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import { sourceOf } from '../../../../harness/history/formats/utf8.ts';
 
@@ -40,6 +41,22 @@ describe('repeated lines of EDN', () => {
         .join('');
       const expected = read(text.replaceAll('{:index', '{ :index'));
       for (const windowBytes of [undefined, 300]) assert.deepEqual(read(text, windowBytes), expected);
+    }
+  });
+
+  it('agree with a full parse in any order', () => {
+    const operation = fc.tuple(fc.constantFrom(...tails), fc.constantFrom('ok', 'fail', 'info'), fc.nat(3));
+    for (const operations of fc.sample(fc.array(operation, { minLength: 40, maxLength: 80 }), {
+      seed: 1,
+      numRuns: 50,
+    })) {
+      const text = operations
+        .flatMap(([tail, end, process]) =>
+          ['invoke', end].map((type) => `:type :${type}, :process ${process}, ${tail}`),
+        )
+        .map((event, at) => `{:index ${at}, :time ${3 * at}, ${event}}\n`)
+        .join('');
+      assert.deepEqual(read(text, 500), read(text.replaceAll('{:index', '{ :index')));
     }
   });
 });
