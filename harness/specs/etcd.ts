@@ -47,9 +47,19 @@ interface Store {
 function following(before: Store, store: Store): Store {
   if (store.revision === before.revision) return store;
   const written = store.entries.filter((entry) => entry[2] === store.revision);
-  const keys = new Set(store.entries.map((entry) => entry[0]));
-  const deleted = before.entries.filter((entry) => !keys.has(entry[0])).map((entry) => entry[0]);
-  return { ...store, previous: () => before, past: hashOf(before.past + JSON.stringify([written, deleted])) };
+  const past = hashOf(before.past + JSON.stringify([written, deletedKeys(before, store)]));
+  const { revision, entries, leases, compacted } = store;
+  return { revision, entries, leases, compacted, previous: () => before, past };
+}
+
+function deletedKeys(before: Store, { entries }: Store): string[] {
+  const deleted: string[] = [];
+  let at = 0;
+  for (const { 0: key } of before.entries) {
+    while (at < entries.length && entries[at]![0] < key) at++;
+    if (entries[at]?.[0] !== key) deleted.push(key);
+  }
+  return deleted;
 }
 
 /** Four independent 32-bit lanes, each mixed as in MurmurHash3. */
@@ -74,7 +84,7 @@ function storeAt(store: Store, revision: number): Store {
 
 type Result = Readonly<Record<string, Json>>;
 
-function get({ entries }: Store, { key, end, limit, keysOnly }: Get): Result {
+function get({ entries }: Store, { key, end, limit, keysOnly }: Get): { kvs: Json; count: number } {
   const isIn = ({ 0: name }: Entry): boolean =>
     end === undefined ? name === key : name >= key && (end === '\0' || name < end);
   const found = entries.filter(isIn);
@@ -85,7 +95,7 @@ function get({ entries }: Store, { key, end, limit, keysOnly }: Get): Result {
 }
 
 function holds({ entries }: Store, { key, revision = 0, version }: EtcdCondition): boolean {
-  const [, , modified = 0, writes = 0] = entries.find(([name]) => name === key) ?? [];
+  const [, , modified = 0, writes = 0] = entries.find((entry) => entry[0] === key) ?? [];
   return version === undefined ? modified === revision : writes === version;
 }
 
@@ -110,7 +120,7 @@ function transact(before: Store, { when = [], success = [], failure = [] }: Tran
     store = { ...store, revision, entries: others };
     return null;
   });
-  return [following(before, store), { succeeded, results }];
+  return [following(before, store), { succeeded, results, revision: store.revision }];
 }
 
 function revoke(store: Store, lease: Json): Store {
@@ -135,18 +145,17 @@ function compact(store: Store, revision: Json): [Store, Result] {
     : [{ ...store, compacted: revision }, { revision }];
 }
 
-function range(store: Store, { revision = 0, ...keys }: Get & { readonly revision?: number }): Result {
+function range(store: Store, request: Get & { readonly revision?: number }): Result {
+  const { revision = 0 } = request;
   if (revision > store.revision) return futureRevision;
   if (revision > 0 && revision < store.compacted) return { error: 'compacted', revision };
-  return { ...get(revision > 0 ? storeAt(store, revision) : store, keys), revision: store.revision };
+  const { kvs, count } = get(revision > 0 ? storeAt(store, revision) : store, request);
+  return { kvs, count, revision: store.revision };
 }
 
 /** The next state, and the response. */
 function apply(store: Store, { f, value }: Input): [Store, Result] | 'inconsistent' {
-  const answered = (next: Store, result: Result = {}): [Store, Result] => [
-    next,
-    { ...result, revision: next.revision },
-  ];
+  const answered = (next: Store): [Store, Result] => [next, { revision: next.revision }];
   if (f === 'grant') return answered({ ...store, leases: [...store.leases, JSON.stringify(value)].sort() });
   if (f === 'revoke') return answered(revoke(store, value));
   if (f === 'compact') return compact(store, value);
@@ -156,7 +165,7 @@ function apply(store: Store, { f, value }: Input): [Store, Result] | 'inconsiste
   if (f === 'range') return [store, range(store, value as Get)];
   const { revisions } = value as Transaction;
   if (revisions?.includes(store.revision + 1) === false) return 'inconsistent';
-  return answered(...transact(store, value));
+  return transact(store, value);
 }
 
 const listOf = (value: Json | undefined): readonly Json[] =>
