@@ -52,3 +52,12 @@ export const set: SequentialSpec<SetState> = {
   observers: ['contains', 'read'],
   describe: describeOperation,
 };
+
+/**
+ * The elements in a read of Maelstrom's `broadcast` or `g-set`, live or stored; undefined if it is malformed.
+ * Some programs list a value once for each time they received it, and Go writes an empty list as null.
+ */
+export function elementsIn(list: Json | undefined): Json | undefined {
+  if (!Array.isArray(list)) return list === null ? [] : undefined;
+  return [...new Map((list as readonly Json[]).map((element) => [nameOfValue(element), element])).values()];
+}

@@ -145,3 +145,8 @@ export const longForkStore: SequentialSpec<Store> = {
   name: 'long-fork',
   meaning: 'transactions that either write one new key or read a group of keys',
 };
+
+/** The value in a step of Maelstrom's `txn-rw-register`. Go programs often return 0 for a register that was never written. No client writes 0. */
+export function registerValueIn(f: Json, value: Json): Json {
+  return f === 'r' && value === 0 ? null : value;
+}

@@ -6,7 +6,8 @@
  */
 import { guarantees } from '../../contract/guarantee.ts';
 import { fieldsOf, type Json } from '../../base/json.ts';
-import { elementsIn, registerValueIn } from '../../specs/maelstromResults.ts';
+import { elementsIn } from '../../specs/set.ts';
+import { registerValueIn } from '../../specs/txn.ts';
 import { nemesisProcess, okType, type Events } from '../columns/events.ts';
 import { History } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';

@@ -7,7 +7,8 @@ import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import { applies } from '../../contract/revisions.ts';
 import { plainText } from '../../text/exactJson.ts';
-import { elementsIn, registerValueIn } from '../../specs/maelstromResults.ts';
+import { elementsIn } from '../../specs/set.ts';
+import { registerValueIn } from '../../specs/txn.ts';
 import { shapes, type ResponseSchema, type Shape } from './schemas.ts';
 
 /** The message format for one action. */
