@@ -181,7 +181,10 @@ export function benchPorcupineCommand(): Command {
       '<peer>',
       'your executable that calls Porcupine: it takes log paths as arguments and prints one line for each, true (linearizable) or false',
     )
-    .argument('[logs...]', 'Jepsen logs of a CAS register, or folders of *.log files; empty logs are skipped')
+    .argument(
+      '[logs...]',
+      'Jepsen histories of a CAS register, folders of *.log and *.edn files, or etcd reports; empty logs are skipped',
+    )
     .option('--rounds <n>', 'repetitions; each runs check, then the peer', wholeNumber(1, 100), 5)
     .option('--explain', 'time check with its explanations, instead of check --brief')
     .action(
