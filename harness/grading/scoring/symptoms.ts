@@ -93,12 +93,15 @@ function hadKept(rule: RuleName, { f, index, node, timeNs }: Op, history: readon
   if (rule === 'delivered' || rule === 'fresh') return hasReplicated(operationsOf(history).filter(isSuccess));
   if (!service.includes(rule)) return true;
   const outages = recordedFaults(history).filter(({ kind }) => kind !== 'clock' && kind !== 'slow');
-  // To wait too long for a silent peer is not to depend on it.
-  const isRefusedAtOnce = outages.some(({ mode, end }) => mode === 'reset' && end > timeNs / 1e6);
-  if (rule === 'answered' && !isRefusedAtOnce) return true;
-  return requests
-    .filter((each) => each.operation.invocation.f === f && each.isOk && each.node === node)
-    .filter(({ start }) => start < timeNs / 1e6)
+  const alike = requests.filter((each) => each.operation.invocation.f === f && each.node === node);
+  const resets = outages.filter(({ mode }) => mode === 'reset');
+  // To wait too long for a silent peer is not to depend on it. A node that does also fails when its calls are refused at once.
+  const dependsOnPeer = alike.some(
+    ({ isOk, start }) => !isOk && resets.some((fault) => fault.start <= start && fault.end > start),
+  );
+  if (rule === 'answered' && !dependsOnPeer) return true;
+  return alike
+    .filter(({ isOk, start }) => isOk && start < timeNs / 1e6)
     .some(({ start, end }) => outages.some((fault) => fault.start <= start && fault.end >= end));
 }
 

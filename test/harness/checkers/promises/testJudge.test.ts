@@ -81,6 +81,17 @@ describe("a unit's test with a statement", () => {
   const unread = [...replicated, isolated, read(8, 'n1', null, { fails: true })];
   const unrepaired = { failed: [20, 'repair'] } as const;
   const unserved = { failed: [8, 'answer'] } as const;
+  const waited = [
+    ...replicated,
+    fault('partition', 5, 30, { nodes: ['n1'], mode: 'hold' }),
+    write(8, 'n1', 2, { fails: true, lasts: 13 }),
+    fault('partition', 40, 99, { nodes: ['n1'], mode: 'reset' }),
+  ];
+  const ofWaiting: Given = {
+    ...unserved,
+    test: 'conflicts-settle',
+    stated: { ...statement, promises: [{ rule: 'answered', seconds: 7, item: 'alone' }] },
+  };
   const countedTwice = [add(1, 'n1', 1), read(2, 'n2', 1), add(3, 'n1', 1), read(20, 'n2', 3)];
   const ofSum: Given = {
     ...unrepaired,
@@ -154,6 +165,18 @@ describe("a unit's test with a statement", () => {
     ],
     ['has shown nothing if no update is served under a fault', refused, unserved, 'alone'],
     ['has shown nothing if one is served only later', [...refused, write(9, 'n1', 3)], unserved, 'alone'],
+    [
+      'is met by a node that only waits for silent peers',
+      [...waited, write(41, 'n1', 3)],
+      ofWaiting,
+      'alone, met',
+    ],
+    [
+      'is not met if it also fails when they refuse its calls',
+      [...waited, write(41, 'n1', 3, { fails: true }), write(42, 'n1', 4)],
+      ofWaiting,
+      'alone',
+    ],
     ['has shown nothing if no read is', unread, unserved, 'alone'],
     ['is met if a read was served under a fault', [...unread, read(6, 'n1', 1)], unserved, 'alone, met'],
     [
