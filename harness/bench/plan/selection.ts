@@ -3,6 +3,7 @@ import { models } from '../../../nodes/index.ts';
 import { oneRoundOptions } from '../../decision/findings.ts';
 import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import { isCandidate, isLarge, type Merit } from './candidates.ts';
 import { isFixed, sizeSweeps, systemOf, type BenchSetup } from './setup.ts';
@@ -14,6 +15,8 @@ export type Selection = SubjectSelection & Pick<BenchResults, 'isGridPruned'>;
 /** `grid` has the sweeps of the default benchmark, if they apply. */
 export function selectSubjects(setup: BenchSetup, grid: readonly string[]): Selection {
   const { config, targets } = setup;
+  if (typeof config.nodes === 'string' && parseSweeps(config.sweep).some(({ option }) => option === 'nodes'))
+    throw new UsageError(message('bench-swept-and-fixed', { option: 'nodes', flag: 'nodes' }));
   // A single row or column is short enough, and so are the three that real processes get.
   const mayPrune = grid.length > 1 && !config.isLegacy && !config.real;
   let isGridPruned = false;

@@ -25,6 +25,11 @@ describe('a benchmark of several sizes', () => {
     assert(names.includes('quorum one-round nodes=5 r=5 w=1') && names.includes('quorum nodes=3 r=2 w=2'));
   });
 
+  it('names both flags if the sizes are swept too', () => {
+    for (const nodes of [3, '3,5'])
+      assert.throws(() => planOf({ nodes, sweep: ['nodes=3,4'] }), /use either --sweep nodes or --nodes/);
+  });
+
   it('requires of each size what its own majority survives', () => {
     const sizes = withAnswers(withTolerances(quorumBench(1, [3, 5])));
     assert.deepEqual(
