@@ -81,7 +81,8 @@ function kindOf(path: string, command: Command): 'submission' | 'system' | 'mael
     throw new UsageError(
       message('cli.history-as-target', { path, command: `npm run check -- ${shellQuote(path)}` }),
     );
-  throw new UsageError(message('cli.not-a-target', { path }));
+  const takesMaelstrom = command.options.some(({ long }) => long === '--maelstrom');
+  throw new UsageError(message(takesMaelstrom ? 'cli.not-a-target' : 'cli.needs-manifest', { path }));
 }
 
 function isSimulatedRun(path: string): boolean {

@@ -87,6 +87,8 @@ describe('the command line', () => {
     assert.deepEqual(comparedSettings(await parsed('bench', system)), { system });
     const both = await parsed('bench', `${submission} --system etcd`);
     assert.throws(() => comparedSettings(both), /omit one/);
+    const script = await parsed('bench', 'test/submissions/maelstrom-broadcast/broadcast.py');
+    assert.throws(() => comparedSettings(script), /has "transport": "maelstrom"/);
   });
 
   it('names the command that takes a misplaced path', async () => {

@@ -14,6 +14,12 @@ export const commandLineMessages = {
     es: ({ path }) =>
       `${path} no es una carpeta con un submission.json ni un archivo que exporte una prueba. Si es un servidor, indica su carpeta (npm run init escribe el submission.json). Si es un programa de Maelstrom, usa --maelstrom ${path}`,
   }),
+  'cli.needs-manifest': entry<{ path: string }>({
+    en: ({ path }) =>
+      `${path} is neither a folder with a submission.json nor a file that exports a test. Give the program's folder. For a server, npm run init writes the submission.json. That of a Maelstrom program has "transport": "maelstrom" (harness/docs/maelstrom.md)`,
+    es: ({ path }) =>
+      `${path} no es una carpeta con un submission.json ni un archivo que exporte una prueba. Indica la carpeta del programa. Si es un servidor, npm run init escribe el submission.json. El de un programa de Maelstrom lleva "transport": "maelstrom" (harness/docs/maelstrom.md)`,
+  }),
   'cli.stored-run': entry<{ path: string; command: string }>({
     en: ({ path, command }) => `${path} is a stored run, not a program. To repeat it: ${command}`,
     es: ({ path, command }) =>
