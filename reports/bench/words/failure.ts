@@ -14,7 +14,7 @@ const english = {
   aboutComputed:
     'These figures follow from each protocol. They assume that nodes fail independently and that clients can use any node, and do not include failovers or timeouts. A write survives if a copy of it remains after it was acknowledged: with 0 lost disks, it can die with its node.',
   aFollowerDown: 'a follower down',
-  observed: 'Measured while a failure lasted',
+  observed: 'Observed while a failure lasted',
   aboutObserved:
     'Each cell says how the system ended up, and after how long an interruption. The shares below are of all clients’ reads and writes during the whole failure, including the interruption. Whatever the mix, half are reads.',
   aboutLeader: ' The leader stays on the majority side. Without a leader, every node counts as a follower.',
@@ -57,7 +57,7 @@ export const failureWords: ByLanguage<typeof english> = {
     aboutComputed:
       'Estas cifras se deducen de cada protocolo. Suponen que los nodos fallan de forma independiente y que los clientes pueden usar cualquiera, y no incluyen cambios de líder ni tiempos de espera. Una escritura sobrevive si queda una copia tras confirmarse: con 0 discos perdidos, puede desaparecer con su nodo.',
     aFollowerDown: 'un seguidor caído',
-    observed: 'Medido mientras duró un fallo',
+    observed: 'Observado mientras duró un fallo',
     aboutObserved:
       'Cada celda dice cómo quedó el sistema, y tras cuánta interrupción. Los porcentajes son de las lecturas y escrituras de todos los clientes durante todo el fallo, incluida la interrupción. Sea cual sea la mezcla, la mitad son lecturas.',
     aboutLeader:

@@ -18,9 +18,9 @@ const english = {
     `If each node is down ${percentage} % of the time, it is available ${availability} of the time: down ${downtime} a year.`,
   survivesAnyRegion: 'It survives the loss of any region.',
   untested: 'No node failure was tested.',
-  stopsAsMeasured: 'As measured, one node failure stops it.',
+  stopsAsMeasured: 'In its runs, one node failure stops it.',
   servesAsMeasured: (failures: number) =>
-    `As measured, it keeps serving with ${plural(failures, 'node')} down.`,
+    `In its runs, it keeps serving with ${plural(failures, 'node')} down.`,
   oneFailureStops: (durability: string) => `One node failure can stop it. ${durability}`,
   serves: (failures: number, durability: string) =>
     `It keeps serving with ${plural(failures, 'node')} down. ${durability}`,
@@ -66,9 +66,9 @@ export const riskWords: ByLanguage<typeof english> = {
       `Si cada nodo está caído el ${percentage} % del tiempo, está disponible el ${availability} del tiempo: ${downtime} de inactividad al año.`,
     survivesAnyRegion: 'Sobrevive a la pérdida de cualquier región.',
     untested: 'No se probó el fallo de ningún nodo.',
-    stopsAsMeasured: 'Según lo medido, el fallo de un nodo la detiene.',
+    stopsAsMeasured: 'En sus ejecuciones, el fallo de un nodo la detiene.',
     servesAsMeasured: (failures) =>
-      `Según lo medido, sigue atendiendo con ${pluralEs(failures, 'nodo caído', 'nodos caídos')}.`,
+      `En sus ejecuciones, sigue atendiendo con ${pluralEs(failures, 'nodo caído', 'nodos caídos')}.`,
     oneFailureStops: (durability) => `El fallo de un nodo puede detenerla. ${durability}`,
     serves: (failures, durability) =>
       `Sigue atendiendo con ${pluralEs(failures, 'nodo caído', 'nodos caídos')}. ${durability}`,

@@ -105,7 +105,7 @@ describe('benchmark recommendations', () => {
       runnerUp: 'dear',
       tradeOffs: [
         'Required: be linearizable and keep serving with 1 node down.',
-        'As measured, it keeps serving with 1 node down. Whether its writes outlive a lost disk is not known.',
+        'In its runs, it keeps serving with 1 node down. Whether its writes outlive a lost disk is not known.',
         'The next faster, fast, would save 2 ms, but give up linearizability.',
       ],
     }));
