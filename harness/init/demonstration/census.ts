@@ -55,7 +55,7 @@ export class Census {
       ...withoutTitle(withExecutable(invocationOf(pid), pid, name), ownCommandOf(session)),
       parent: this.ours.has(parent) ? undefined : invocationOf(parent),
       childPorts: this.portsOf(descendantsOf(pid, all)),
-      feeder: isFed(pid) ? ownCommandOf(session) : undefined,
+      feeder: isFed(pid, name, ownCommandOf(session)) ? ownCommandOf(session) : undefined,
       listeners,
       startedMs,
       listenedMs: this.listenedMs.get(pid)!,

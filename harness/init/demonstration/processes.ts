@@ -51,14 +51,14 @@ export function invocationOf(pid: number): Invocation {
 /** The sockets and files that a process has open for writing, apart from its standard streams. */
 export function writableBy(pid: number): readonly string[] {
   const descriptors = orElse(() => readdirSync(`/proc/${pid}/fd`), []).filter((each) => Number(each) > 2);
-  return descriptors.flatMap((descriptor) => {
-    const link = `/proc/${pid}/fd/${descriptor}`;
-    return orElse(() => ((lstatSync(link).mode & 0o200) === 0 ? [] : [readlinkSync(link)]), []);
-  });
+  return descriptors
+    .map((descriptor) => `/proc/${pid}/fd/${descriptor}`)
+    .flatMap((link) => orElse(() => ((lstatSync(link).mode & 0o200) === 0 ? [] : [readlinkSync(link)]), []));
 }
 
-/** Whether its standard input is a pipe or a file. That of a start command is a socket, or /dev/null in the background. */
-export function isFed(pid: number): boolean {
+/** Whether `command` pipes or redirects into it. A JVM that has closed its input shows /dev/null, so the text counts too. */
+export function isFed(pid: number, name: string, command = ''): boolean {
   const input = orElse(() => statSync(`/proc/${pid}/fd/0`), undefined);
-  return input !== undefined && (input.isFIFO() || input.isFile());
+  const readers = [...command.matchAll(/(?<!\|)\|\s*(?:\S*\/)?(\S+)/g)].map(([, program]) => program);
+  return input?.isFIFO() || input?.isFile() || readers.includes(name) || /<\s*[^\s/]/.test(command);
 }

@@ -160,6 +160,20 @@ describe('ordeal init with pasted commands', function () {
     assert.equal(simulated.code, 0, simulated.stdout + simulated.stderr);
   });
 
+  it('keeps the piped answers of a node that closes its input, as a JVM does', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    const asks = `
+      process.argv.push(require('node:fs').readFileSync(0, 'utf8').trim());
+      require('node:fs').closeSync(0);
+      require('node:fs').openSync('/dev/null');`;
+    write('node.cjs', asks + savingNode);
+    const start = 'echo 7001 | node node.cjs';
+    const use = each('--client', 'curl localhost:7001/set/pear/93', 'curl localhost:7001/get/pear');
+    const { code, stderr } = await runCommand(['init', folder(), '--in-memory', '--start', start, ...use]);
+    assert.equal(code, 0, stderr);
+    assert.deepEqual(manifest().run, ['bash', '-c', start]);
+  });
+
   it('takes a client beside a compose file, reads at the tail of a chain, and takes no cas for the write', async function () {
     if (whyNoNamespaces() !== null) this.skip();
     write('node.cjs', chainNode);
