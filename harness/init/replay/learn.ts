@@ -127,8 +127,9 @@ class Sampler {
       if (read !== undefined) found.push(read);
       return read !== undefined;
     };
-    const accepts = await Promise.all(nodes.map((node) => readsBack(node, this.newEntry())));
-    const writer = nodes[accepts.indexOf(true)];
+    let writer: Listener | undefined;
+    // One at a time, as the user wrote: servers with one thread may deadlock if they write to each other.
+    for (const node of nodes) if (await readsBack(node, this.newEntry())) writer ??= node;
     if (writer === undefined) return undefined;
     const fresh = this.newEntries();
     // The reply to an overwrite may differ, and may quote the old value.

@@ -89,19 +89,22 @@ describe('an adapter from recorded bytes', function () {
   this.timeout(60_000);
   const folder = temporaryFolder();
   const servers: Server[] = [];
-  const state = { leader: 1, index: 0 };
+  const state = { leader: 1, index: 0, connections: 0, overlaps: 0 };
   afterEach(() => servers.splice(0).forEach((server) => server.close()));
 
   /** Each reply comes in two chunks. */
   async function serve(protocol: Protocol, number: number): Promise<Listener> {
     const table = new Map<string, string>();
     const replyTo = ([key = '', value]: readonly (string | undefined)[]): string => {
+      if (value !== undefined && state.connections > 1) state.overlaps++;
       if (number !== state.leader) return protocol.refused;
       if (value === undefined) return table.has(key) ? protocol.found(table.get(key)!) : protocol.missing;
       table.set(key, value);
       return protocol.written(++state.index, value);
     };
     const server = createServer({ noDelay: true }, (socket) => {
+      state.connections++;
+      socket.on('close', () => state.connections--);
       socket.on('error', () => undefined).write(protocol.greeting ?? '');
       socket.on('data', (request) => {
         const reply = replyTo(protocol.decode(request.toString('latin1')));
@@ -118,7 +121,7 @@ describe('an adapter from recorded bytes', function () {
   async function learn(
     protocol: Protocol,
   ): Promise<{ replay: Replay | undefined; nodes: readonly object[] }> {
-    Object.assign(state, { leader: 1, index: 0 });
+    Object.assign(state, { leader: 1, index: 0, overlaps: 0 });
     const listeners = [await serve(protocol, 0), await serve(protocol, 1)];
     const take = (commands: readonly string[]): readonly Conversation[] =>
       commands.map((command) => {
@@ -137,6 +140,11 @@ describe('an adapter from recorded bytes', function () {
     const replay = await learnReplay(recording, new AbortController().signal);
     return { replay, nodes: listeners.map(({ host, port }) => ({ address: host, port })) };
   }
+
+  it('writes at one node at a time, since servers with one thread could deadlock', async () => {
+    assert.notEqual((await learn(lines)).replay, undefined);
+    assert.equal(state.overlaps, 0);
+  });
 
   for (const [name, protocol] of Object.entries(protocols))
     it(`speaks ${name}`, async () => {
