@@ -19,10 +19,8 @@ export class Project {
   /** Undefined if the path leads out of the project. It need not exist. */
   inside(base: string, path: string): string | undefined {
     const given = resolve(this.folder, base, path);
-    const found = relative(
-      this.folder,
-      orElse(() => realpathSync(given), given),
-    );
+    const real = orElse(() => realpathSync(given), given);
+    const found = relative(this.folder, real);
     return found.split(sep, 1)[0] === '..' || path.startsWith('~') ? undefined : found || '.';
   }
 

@@ -19,9 +19,8 @@ export async function proposedRefusals(
   const { cas } = profile.operations;
   if (cas === undefined || cas.refusals !== undefined) return undefined;
   const reader = new RefusalReader(profile);
-  await prober.play(
-    new RefusalProbes({ profile, kinds: ['cas'], nodes: prober.entrances, reader }).play(writer),
-  );
+  const probes = new RefusalProbes({ profile, kinds: ['cas'], nodes: prober.entrances, reader });
+  await prober.play(probes.play(writer));
   const seen = [...(reader.learnt.get('cas') ?? [])].map(([shape, refusal]) => ({
     refusal,
     response: JSON.parse(shape) as ResponsePattern,

@@ -35,6 +35,11 @@ export async function withPastedClient(folder: string, draft: Draft, signal: Abo
   const why = whyNoNamespaces();
   if (why !== null) throw new UsageError(message('demo.no-namespaces', { why }));
   const published = publishedPorts(draft);
+  // The commands may name a process's own host, which only the nodes can reach.
+  const { hosts = [], ports = [] } = manifest;
+  const local = new Map(published.map((port, at) => [`${hosts[at]}:${ports[at]}`, `${host}:${port}`]));
+  const toLocal = (address: string): string => local.get(address) ?? address;
+  const client = withContext(settings.client).map((line) => line.replaceAll(/[\w.-]+:\d+/g, toLocal));
   const seen = await withTemporaryFolder('ordeal-init-', async (scratch) => {
     const [file, out] = [join(scratch, 'manifest.json'), join(scratch, 'trial')];
     const isSandboxed = settings.description !== undefined;
@@ -42,14 +47,11 @@ export async function withPastedClient(folder: string, draft: Draft, signal: Abo
     writeFileSync(join(scratch, 'silent.mjs'), silentAdapter);
     writeFileSync(file, JSON.stringify({ ...manifest, client: 'silent.mjs' }));
     const run = { submission: copyProgram(folder, scratch), manifest: file, out, sandbox: isSandboxed };
-    const [client, env] = [withContext(settings.client!), environmentIn(scratch, isSandboxed)];
+    const env = environmentIn(scratch, isSandboxed);
     const mayDownload = settings.build !== undefined;
     const request = { folder: out, scratch, client, env, isSandboxed, mayDownload, published };
-    return (await askWorker(
-      { ...run, network: 'netns', faults: 'none' },
-      { signal },
-      request,
-    )) as ClientRecord;
+    const isolated = { ...run, network: 'netns', faults: 'none' };
+    return (await askWorker(isolated, { signal }, request)) as ClientRecord;
   }).catch((error: unknown) => {
     // The trial explains why the nodes do not start.
     if (!(error instanceof ProgramError)) throw error;

@@ -174,6 +174,27 @@ describe('ordeal init with pasted commands', function () {
     assert.deepEqual(manifest().run, ['bash', '-c', start]);
   });
 
+  it('takes a client that dials one of --hosts', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    write(
+      'node.cjs',
+      savingNode.replace('let { table = {}, peer }', 'let { table = {}, peer = process.env.PEER }'),
+    );
+    const run = ['--run', 'env PEER=http://{peerAddresses} node node.cjs 8090', '--nodes', '2'];
+    const addresses = ['--hosts', '10.10.0.2,10.10.0.3', '--ports', '8090,8090'];
+    const use = each('--client', 'curl 10.10.0.2:8090/set/pear/93', 'curl 10.10.0.3:8090/get/pear');
+    const { code, stdout, stderr } = await runCommand([
+      'init',
+      folder(),
+      '--in-memory',
+      ...run,
+      ...addresses,
+      ...use,
+    ]);
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /write: GET \/set\/\{key\}\/\{value\}/);
+  });
+
   it('takes a client beside a compose file, reads at the tail of a chain, and takes no cas for the write', async function () {
     if (whyNoNamespaces() !== null) this.skip();
     write('node.cjs', chainNode);
