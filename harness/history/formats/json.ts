@@ -1,7 +1,7 @@
 /** Reads JSON events or operations: in an array, in an array inside an object, or one after another. */
 import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
-import { parseBounded } from '../../text/exactJson.ts';
+import { parseBounded, parseResponse } from '../../text/exactJson.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { defaultReading } from '../columns/events.ts';
 import { GrowableArray } from '../columns/growing.ts';
@@ -118,13 +118,14 @@ function* parsed(file: string, pieces: Iterable<ObjectText>): Generator<Row<Json
     yield { line: piece.line, fields: fieldsOf(parseObject(file, piece, parseBounded)) };
 }
 
-/** The objects of a format that has a fixed shape. Adds to `warnings` if the file is truncated. */
-export function objectsOfJson(
+/** The objects of a format whose fixed shape has no duplicate names. Adds to `warnings` if the file is truncated. */
+export function* objectsOfJson(
   file: string,
   source: ByteSource,
   warnings: string[],
 ): Iterable<Row<JsonObject>> {
-  return parsed(file, jsonObjects(file, source, warnOfTruncation(file, warnings)));
+  for (const piece of jsonObjects(file, source, warnOfTruncation(file, warnings)))
+    yield { line: piece.line, fields: fieldsOf(parseObject(file, piece, parseResponse)) };
 }
 
 function* rowsOfObjects(
