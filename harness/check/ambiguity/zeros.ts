@@ -47,7 +47,7 @@ export function* refusedSwaps(input: CheckInput, valid: boolean): Iterable<Alter
   const { mapped } = input.recording;
   if (mapped === undefined) return;
   const { table, mapping } = mapped;
-  const { status, swapped, output } = mapping.columns;
+  const { status, swapped, event, output = event === undefined ? 'swapped' : undefined } = mapping.columns;
   const swaps = rowsOf(mapped, isCas);
   if (swaps.length === 0 || swapped !== undefined || output === undefined) return;
   const statuses = swaps.map((row) => table.cell(status, row)).filter((cell) => cell !== null);

@@ -5,6 +5,7 @@ import { keyText } from '../../specs/describe.ts';
 import { inEnglish } from '../inEnglish.ts';
 import { canonicalName } from '../operationNames.ts';
 import type { MappedTable } from './mapping.ts';
+import { presence } from './nested.ts';
 import { isCallWord, statusNamed, statusOf, typeOf } from './statuses.ts';
 import type { Table } from './table.ts';
 import { isRead } from './unmapped.ts';
@@ -41,7 +42,7 @@ function kindOf(f: string): OperationKind {
 
 /**
  * How a true/false column splits each operation. An operation in which it is constant is left out, because programs
- * often print `false` in fields that do not apply. O(rows).
+ * often print `false` in fields that do not apply. `found` always applies to a read. O(rows).
  */
 export function splitsBy(mapped: MappedTable, name: string): Split[] {
   const { table, mapping } = mapped;
@@ -70,7 +71,8 @@ export function splitsBy(mapped: MappedTable, name: string): Split[] {
       true: isGeneral && !isRead(f) ? group.true : orBlank(group.true),
       false: orBlank(group.false),
     };
-    const varies = (isGeneral || rows.true.length > 0) && rows.false.length > 0 && rows.true !== rows.false;
+    const applies = isGeneral || rows.true.length > 0 || (isRead(f) && presence.test(name));
+    const varies = applies && rows.false.length > 0 && rows.true !== rows.false;
     return varies ? [{ kind: kindOf(f), rows }] : [];
   });
 }

@@ -12,10 +12,7 @@ import { rolesIn, type Columns } from './roles.ts';
 
 const requestNames = ['request', 'op', 'operation'];
 const listNames = ['ops', 'operations', 'events', 'statements', 'actions'];
-
 export const presence = /^(?:exists|found)$/i;
-
-const field = (object: JsonObject, name = ''): Json => object[name] ?? null;
 
 /**
  * Returns the same object if nothing in it is nested. `onOther` gets the fields of a response that have no role, and those that a nested
@@ -26,7 +23,7 @@ export function flattened(
   onOther?: (name: string, value: Json) => void,
   chosen: Columns = {},
 ): Partial<JsonObject> {
-  const list = listNames.find((name) => isTransaction(withMicros(field(row, name))));
+  const list = listNames.find((name) => isTransaction(withMicros(row[name] ?? null)));
   if (list !== undefined) {
     const { [list]: statements = null, ...others } = row;
     return { ...others, operation: transactionF, value: withMicros(statements) };
@@ -44,7 +41,7 @@ export function flattened(
   const call = { operation: name, key, input: argument };
   const asked = columnsFrom(input, call, (one) => (isTaken(one) ? `${request}.${one}` : one));
   const answered = responseColumns(response, variant !== undefined, (one) => {
-    if (!presence.test(one)) onOther?.(one, field(fieldsOf(response), one));
+    if (!presence.test(one)) onOther?.(one, fieldsOf(response)[one] ?? null);
     return `${output}.${one}`;
   });
   // The column of results exists even if all are left out, and so does one that a saved mapping names.
@@ -93,7 +90,7 @@ function columnsFrom(
 /** The fields of a variant of a Rust enum, such as `{"Put":{"key":"x","value":1}}` or `{"Write":1}`. */
 function untagged(request: JsonObject): JsonObject | undefined {
   const [f = '', ...others] = Object.keys(request);
-  const value = field(request, f);
+  const value = request[f] ?? null;
   if (others.length > 0 || !canonicalName(f)) return undefined;
   return isObject(value) ? { ...value, f } : { value, f };
 }

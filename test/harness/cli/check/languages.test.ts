@@ -181,6 +181,19 @@ describe('check on the records of other languages', () => {
   const nested = (...calls: readonly (readonly [object, object])[]): object[] =>
     calls.map(([Input, Output], at) => ({ ClientId: at, Input, Output, Call: 2 * at, Return: 2 * at + 1 }));
 
+  it('accuses no flat table whose flag is false in every row', () => {
+    const rows = (...calls: readonly object[]): object[] =>
+      calls.map((call, at) => ({ client: at, key: 'x', ...times(at), ...call }));
+    const lost = { op: 'put', value: 2, error: 'timeout' };
+    const omitsAll = rows(lost, { op: 'cas', expected: 1, value: 3 }, { op: 'get' });
+    const findsNothing = rows(
+      lost,
+      { op: 'cas', expected: 0, value: 1, swapped: false },
+      { op: 'get', output: 0, found: false },
+    );
+    assert.deepEqual([rowOf(omitsAll).valid, rowOf(findsNothing).valid], ['unknown', 'unknown']);
+  });
+
   it('makes a column of every nested field', () => {
     const rows = nested(
       [{ Op: 'put', Table: 'a', Key: 'k', Value: 1, Start: 9 }, { Term: 1 }],
