@@ -1,4 +1,15 @@
-/** The servers on Debian's Raft libraries build and run, and the gallery's seeds find their bugs and replay exactly. */
+/**
+ * The servers on Debian's Raft libraries build and run, and the gallery's seeds find their bugs and replay exactly. These published
+ * bugs are not found:
+ *
+ * - PySyncObj #166, the commit index falls: it is harmless, and gets only a warning.
+ * - PySyncObj #167, the match index falls: the state that Ordeal checks has no match index.
+ * - PySyncObj #169, entries of earlier terms are committed: it does harm only if entries fill several batches.
+ * - PySyncObj #197, stuck after a power loss: the default faults include no power loss.
+ * - hashicorp/raft #696, a stuck transfer: nothing transfers leadership.
+ * - libraft #250, a change of members is rolled back: nothing changes the members.
+ * - libraft 1996d32, late commits: it only delays writes under steady load.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { orElse } from '../../harness/base/orElse.ts';
 import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
