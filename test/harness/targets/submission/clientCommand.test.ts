@@ -4,6 +4,7 @@ import { createServer, type AddressInfo, type Server, type Socket } from 'node:n
 import type { ClientCommand } from '../../../../harness/contract/adapter.ts';
 import { isLinux } from '../../../../harness/runtime/platform.ts';
 import { runClientCommand } from '../../../../harness/targets/submission/clientCommand.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 
 describe("a program's own client", function () {
   this.timeout(30_000);
@@ -51,6 +52,7 @@ describe("a program's own client", function () {
 
   before(async function () {
     if (!isLinux) this.skip();
+    needs(this, missingProgram('bash'));
     const server = createServer();
     dialled = await listening(server);
     await once(server.close(), 'close');
