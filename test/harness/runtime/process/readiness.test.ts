@@ -26,20 +26,23 @@ describe('whether a port accepts connections', () => {
     assert.equal(await accepts({ host, port }), false);
   });
 
-  it('can be read from the socket table, without a connection', async function () {
-    if (!isLinux) this.skip();
-    const server = createServer();
-    const place = { host, port: await listenOnFreePort(server) };
-    const accepted = once(server, 'connection');
-    const isListening = await hasListener(place, place);
-    const client = connect(place).end('first');
-    const [socket] = (await accepted) as [Socket];
-    const received = await text(socket);
-    client.destroy();
-    await new Promise((resolve) => server.close(resolve));
-    assert.deepEqual([isListening, received], [true, 'first']);
-    assert.equal(await hasListener(place, place), false);
-  });
+  for (const bound of [host, undefined])
+    it(`can be read from the socket table without a connection, at ${bound ?? 'every address'}`, async function () {
+      if (!isLinux) this.skip();
+      const server = createServer();
+      const place = { host, port: await freePort() };
+      // Without an address, it listens on `::` where IPv6 exists, as a JVM does.
+      await once(server.listen(place.port, bound), 'listening');
+      const accepted = once(server, 'connection');
+      const isListening = await hasListener(place, place);
+      const client = connect(place).end('first');
+      const [socket] = (await accepted) as [Socket];
+      const received = await text(socket);
+      client.destroy();
+      await new Promise((resolve) => server.close(resolve));
+      assert.deepEqual([isListening, received], [true, 'first']);
+      assert.equal(await hasListener(place, place), false);
+    });
 
   it('is not proved by a self-connection', async () => {
     const port = await freePort();
@@ -62,6 +65,11 @@ describe('the error line in the output of a program', () => {
       'out of paper',
       '',
     ]);
+  });
+
+  it('is no part of a banner, unless that reports a failure', () => {
+    const banners = ['=====\nWorkers: 2\n=====\n', '*****\ncannot open node1.wal\n*****'];
+    assert.deepEqual(banners.map(errorLineIn), ['', 'cannot open node1.wal']);
   });
 });
 
