@@ -4,7 +4,7 @@ import type { FaultEvent } from '../contract/faultEvent.ts';
 import { inEnglish, message } from '../contract/messages/index.ts';
 import { storedStart } from '../contract/messages/stored.ts';
 import type { ProcessFailure } from '../contract/processFailure.ts';
-import { errorLineIn } from '../text/errorLine.ts';
+import { errorLineIn, lastComplaintIn } from '../text/errorLine.ts';
 
 /** Holds the failures that the runtime has reported, until the nemesis lists their nodes as `notStarted`. */
 export class FailedStarts {
@@ -45,7 +45,10 @@ export function startFailureIn(event: FaultEvent, node: string, isRestart: boole
   if (!(event.notStarted?.includes(node) ?? stored.namesNode)) return undefined;
   const failure = event.failures?.get(node);
   const line = errorLineIn(failure?.output ?? stored.output);
-  if (line === '' || failure?.ending.kind === 'limit') return { error: stored.headline, failure };
+  // A process that hangs has not chosen its last line.
+  const isRoutine = failure?.ending.kind === 'overdue' && lastComplaintIn(line) === undefined;
+  if (line === '' || isRoutine || failure?.ending.kind === 'limit')
+    return { error: stored.headline, failure };
   if (failure?.ending.kind !== 'signal') return { error: line, failure };
   // The last line of a process that was killed may be routine.
   const killed = message('killed-by', { signal: failure.ending.signal });

@@ -8,7 +8,9 @@ export function errorLineIn(printed: string): string {
   const lines = withoutGroupFrames(printed)
     .split('\n')
     .filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
-  return lines.findLast(mentionsError) ?? lines.at(-1) ?? '';
+  const line = lines.findLast(mentionsError) ?? lines.at(-1) ?? '';
+  // A line without words ends a banner or a table, whose other lines are routine too.
+  return /[\p{L}\p{N}]/u.test(line) ? line : (lastComplaintIn(lines.join('\n')) ?? '');
 }
 
 export function mentionsError(text: string): boolean {

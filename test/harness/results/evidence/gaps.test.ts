@@ -307,6 +307,7 @@ describe('the gap in restarts', () => {
     nodes: ['n1'],
     error: 'n1 crashed',
   };
+  const hang = { ending: { kind: 'overdue' }, output: 'Workers: 2' };
   const released = (node: string) => event('node-released', { node });
   table(
     (steps) => restartGap(...recorded(steps)),
@@ -317,6 +318,12 @@ describe('the gap in restarts', () => {
         'follows a failed start, however it is worded',
         { ...gap, text: 'n1 could not restart: no', error: 'no' },
         fault('kill', { problems: ['no'], notStarted: ['n1'] }),
+        unrecovered('n1'),
+      ],
+      [
+        'quotes no routine line of a node that hangs',
+        { ...gap, text: 'n1 could not restart: no', error: 'no', failure: hang },
+        fault('kill', { problems: ['no'], notStarted: ['n1'], failures: { n1: hang } }),
         unrecovered('n1'),
       ],
       [
