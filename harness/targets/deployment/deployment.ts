@@ -18,6 +18,8 @@ export interface Deployment {
   readonly startOrder: readonly (readonly NodeId[])[];
   /** The wait after each of those groups. */
   readonly startPauseMs?: number;
+  /** Those that the others need in order to start, such as a registry. They also go first when several restart together. */
+  readonly prerequisites?: readonly NodeId[];
   /** The name of the role that clients connect to. */
   readonly clientRole: string;
   /** Runs the workload against `clientRole`. Default: that role's own client, if it has one. */

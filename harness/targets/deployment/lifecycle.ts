@@ -81,7 +81,9 @@ export class Lifecycle {
     );
     // Marked in advance, because the run may end while a start is still pending.
     for (const node of starting) failed.add(node);
-    const problems = [...(await processes.perform(actions))];
+    const problems: string[] = [];
+    for (const batch of inStartOrder(actions, this.deployment.prerequisites ?? []))
+      problems.push(...(await processes.perform(batch)));
     const started = starting.filter((node) => !processes.isDown(node));
     for (const node of started) failed.delete(node);
     await Promise.all(
@@ -117,6 +119,17 @@ export class Lifecycle {
     const folders = processes.nodes.map((node) => processes.place(node).dataDirectory);
     await Promise.all(folders.map((folder) => rm(folder, { recursive: true, force: true })));
   }
+}
+
+/** If a prerequisite starts, the other starts wait for it. */
+function inStartOrder(
+  actions: readonly ClusterAction[],
+  prerequisites: readonly NodeId[],
+): readonly (readonly ClusterAction[])[] {
+  const starts = actions.filter((action) => action.kind === 'start');
+  const later: readonly ClusterAction[] = starts.filter(({ node }) => !prerequisites.includes(node));
+  if (later.length === starts.length) return [actions];
+  return [actions.filter((action) => !later.includes(action)), later];
 }
 
 async function pause(ms: number, signal: AbortSignal): Promise<void> {

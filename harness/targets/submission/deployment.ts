@@ -23,6 +23,8 @@ export function submissionDeployment(manifest: Manifest, nodes: number, options:
     roles: [roleOf('nodes', 0, nodes), ...(proxies === 0 ? [] : [roleOf('proxy', nodes, proxies)])],
     startOrder: startPauseMs === 0 ? waves : waves.flat().map((node) => [node]),
     startPauseMs,
+    // A leader is not among them, since it may recover from its followers before it listens.
+    prerequisites: manifest.startOrder?.[0] === 'proxy' ? waves[0]! : [],
     clientRole: isProxied(manifest) ? 'proxy' : 'nodes',
     peering: 'links',
     options,

@@ -16,6 +16,9 @@ import {
   seenFrom,
 } from '../../../../harness/targets/deployment/addresses.ts';
 import { listenMsOf, membersOf, type Deployment } from '../../../../harness/targets/deployment/deployment.ts';
+import { Lifecycle } from '../../../../harness/targets/deployment/lifecycle.ts';
+import type { ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
+import type { ClusterAction } from '../../../../harness/contract/runtime.ts';
 import { RoleNodes } from '../../../../harness/targets/deployment/roleNodes.ts';
 import { submissionDeployment } from '../../../../harness/targets/submission/deployment.ts';
 import { virtualSubmission } from '../../../../harness/targets/submission/virtual.ts';
@@ -75,6 +78,28 @@ describe('the deployment of a submission', () => {
       clientRole: 'proxy',
       peering: 'links',
     });
+  });
+
+  it('restarts a proxy before the nodes only if it also starts before them', async () => {
+    async function batchesOf(fields: Partial<Manifest>): Promise<readonly string[]> {
+      const batches: string[] = [];
+      const perform = (actions: readonly Extract<ClusterAction, { kind: 'start' }>[]): Promise<string[]> => {
+        batches.push(actions.map(({ node }) => node).join());
+        return Promise.resolve([]);
+      };
+      const processes = { perform, watch: () => undefined, isDown: () => false } as unknown as ProcessCluster;
+      const context = { folder: '/', signal: new AbortController().signal };
+      const lifecycle = new Lifecycle(
+        submissionDeployment({ ...manifest, ...fields }, 2, {}),
+        processes,
+        1,
+        context,
+      );
+      await lifecycle.perform([1, 2, 3].map((number) => ({ kind: 'start', node: nodeId(number) })));
+      return batches;
+    }
+    assert.deepEqual(await batchesOf({}), ['n3', 'n1,n2']);
+    assert.deepEqual(await batchesOf({ startOrder: ['leader'] }), ['n1,n2,n3']);
   });
 
   it('sends clients to the nodes if its proxy is only a controller', () => {
