@@ -92,8 +92,11 @@ export async function losesData(
 ): Promise<Answer> {
   if (sample === undefined) return { untold: message('init.no-sample') };
   const { isReady, isKept } = sample;
-  const atAnyNode = async (test: NodeTest): Promise<boolean> =>
-    (await Promise.all(prober.entrances.map(test))).includes(true);
+  // One at a time: servers with one thread may deadlock if they write to each other.
+  const atAnyNode = async (test: NodeTest): Promise<boolean> => {
+    for (const node of prober.entrances) if (await test(node)) return true;
+    return false;
+  };
   await cluster.perform(cluster.nodes.map((node) => ({ kind: 'kill', node })));
   const problems = await cluster.perform(cluster.nodes.map((node) => ({ kind: 'start', node })));
   if (problems.length > 0) return { untold: problems[0]!.replace(/^start: /, '') };

@@ -117,6 +117,24 @@ describe("init's trial of a counter", () => {
     assert.equal(typeof (await losesData(cluster, prober, sample, 0)), 'object');
   }).timeout(20_000);
 
+  it('asks one restarted node at a time, since servers with one thread could deadlock', async () => {
+    const { cluster } = programWith({});
+    const prober = new Prober(
+      cluster,
+      {} as NodeClient,
+      [nodeId(1), nodeId(2)],
+      new AbortController().signal,
+    );
+    let pending = 0;
+    const servesAlone = async (node: string): Promise<boolean> => {
+      pending++;
+      const isAlone = (await Promise.resolve(pending)) === 1;
+      pending--;
+      return isAlone && node === 'n2';
+    };
+    assert.equal(await losesData(cluster, prober, { isReady: servesAlone, isKept: servesAlone }, 0), false);
+  });
+
   it('shows nothing about its value if it does not restart', async () => {
     const { cluster, prober } = programWith({ increment, value: count }, false);
     const sample = await counterSample(prober, crdtProfile, 0);
