@@ -36,22 +36,15 @@ function bearableRate(slowestMs: number): number {
 export function conclude(draft: Draft, findings: Searched): Conclusion {
   const { manifest, settings } = draft;
   if (findings.kind === 'unmapped') return withoutMapping(draft, findings);
-  const {
-    slowestMs,
-    losesData,
-    forgetsSetup = false,
-    writers,
-    readers,
-    missed = [],
-    unserved = {},
-  } = findings;
+  const { slowestMs, losesData, forgetsSetup = false, writers, missed = [], unserved = {} } = findings;
   const timeoutMs = Math.ceil((3 * slowestMs) / 1000) * 1000;
   const rate = runsOwnClient(draft.adapter) ? bearableRate(slowestMs) : undefined;
   const claim: Partial<Manifest> = settings.model === undefined ? claimOf(manifest, findings) : {};
   const measured = takeoverFields({ ...manifest, ...claim }, findings);
+  const isChain = claim.model === 'leader-follower' && !findings.readers.includes(1);
   // Only a declared leader is the same node in every run. A follower that accepts a write may keep it to itself.
   const isLeaderOnly =
-    (manifest.model === 'leader-follower' || (claim.model === 'leader-follower' && !readers.includes(1))) &&
+    (manifest.model === 'leader-follower' || isChain) &&
     hasSeveralEntrances(manifest) &&
     writers[0] === 1 &&
     !measured.isReplaced &&
@@ -107,10 +100,12 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
 
 function withoutMapping(draft: Draft, findings: Searched & Unmapped): Conclusion {
   const step = message(findings.step === 'read' ? 'init.read-failed' : 'init.write-failed');
+  const name = /"(causal[-_]?\w+)":.* → /i.exec(findings.exchanges.join('\n'))?.[1];
+  const cause = findings.step === 'read' && name ? [message('init.fixed-metadata', { name })] : [];
   return {
     manifest: draft.manifest,
     notes: unfinishedNotes(draft, findings),
-    failure: joined([step, ...findings.exchanges], '\n  '),
+    failure: joined([step, ...findings.exchanges, ...cause], '\n  '),
     gap: 'operations',
     isPlainTcp: findings.speaksHttp === false && draft.candidates === undefined,
   };

@@ -297,6 +297,15 @@ describe('ordeal init', () => {
     );
   });
 
+  it('names constant causal metadata if a read that carries it fails', () => {
+    const failureAfter = (exchange: string): string => {
+      const findings = { kind: 'unmapped', step: 'read', exchanges: [exchange], unfinished: [] } as const;
+      return String(english(conclude(draftOf('x', { run: 'x {port}' }), findings).failure));
+    };
+    assert.match(failureAfter('GET /a {"causal-metadata":null} → 503'), /"causal-metadata" as a constant/);
+    assert.doesNotMatch(failureAfter('GET /a → 503 {"causal-metadata":null}'), /constant/);
+  });
+
   it('rejects a manifest that jepsen would reject', () => {
     assert.throws(
       () => draftOf('x', { model: 'rafft', run: 'x {prt}' }),

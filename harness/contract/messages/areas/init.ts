@@ -197,6 +197,12 @@ export const initMessages = {
     en: ({ route, status }) => `${route}; status ${status} counts as done`,
     es: ({ route, status }) => `${route}; el código ${status} cuenta como éxito`,
   }),
+  'init.fixed-metadata': entry<Texts<'name'>>({
+    en: ({ name }) =>
+      `init sends "${name}" as a constant. If a read needs the one that the write returned, send it back in the adapter, or with "contexts" in "api"`,
+    es: ({ name }) =>
+      `init envía "${name}" como una constante. Si una lectura necesita el que devolvió la escritura, devuélvelo en el adaptador, o con "contexts" en "api"`,
+  }),
   'init.null-metadata': entry<Texts<'name'>>({
     en: ({ name }) =>
       `clients always send "${name}": null. To test causal consistency, send it back with "contexts"`,
