@@ -160,7 +160,8 @@ function tableOf(
   if (results.search === undefined) {
     const inOrder = [...shown].sort((a, b) => subjects.indexOf(a.subject) - subjects.indexOf(b.subject));
     const isCompared = referenceIn({ subjects }) !== undefined;
-    const title = (isCompared ? words.comparedOverview : words.overview)(words.sources[mode]);
+    const source = words.sources[mode];
+    const title = isCompared ? words.comparedOverview(source) : words.overview(source, source);
     const columns = isCompared ? comparedColumnsIn(language) : localColumnsIn(language);
     return [
       ...wrapped(title, columnsMax).split('\n'),

@@ -21,7 +21,7 @@ const english = {
   regionLost: 'region lost',
   notComputed: (source: string) => `* ${source}`,
   sources: { sim: 'simulated', real: 'measured on real processes', computed: 'computed' },
-  overview: (source: string, ofLatency = source) =>
+  overview: (source: string, ofLatency: string) =>
     `Mean ms: ${ofLatency}. Consistency: ${source}. Nodes that may be down, disks that may be lost, and availability: computed.`,
   comparedOverview: (source: string) => `Mean ms, nodes that may be down, and consistency: ${source}.`,
   meanOf: (kind: 'read' | 'write') => `mean ${kind}, ms`,
@@ -97,7 +97,7 @@ export const benchWords: ByLanguage<typeof english> = {
     regionLost: 'sin una región',
     notComputed: (source) => `* ${source}`,
     sources: { sim: 'según la simulación', real: 'según los procesos reales', computed: 'por cálculo' },
-    overview: (source, ofLatency = source) =>
+    overview: (source, ofLatency) =>
       `Media en ms: ${ofLatency}. Consistencia: ${source}. Nodos caídos y discos perdidos que tolera, y disponibilidad: por cálculo.`,
     comparedOverview: (source) => `Media en ms, nodos caídos que tolera y consistencia: ${source}.`,
     meanOf: (kind) => `${kind === 'read' ? 'lectura' : 'escritura'} media, ms`,

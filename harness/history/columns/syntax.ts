@@ -1,4 +1,5 @@
 /** The bytes of EDN and JSON, and the character classes of EDN. */
+const code = (character: string): number => character.charCodeAt(0);
 
 /** The class of each byte: 0 continues a token, and `space` and `delimiter` end it. */
 export const space = 1;
@@ -6,10 +7,9 @@ const delimiter = 2;
 export const kinds = new Uint8Array(256);
 // Control characters are never part of a token.
 kinds.fill(delimiter, 0, 0x20);
-for (const byte of Buffer.from(' ,\t\n\r\f\v\x1c\x1d\x1e\x1f')) kinds[byte] = space;
-for (const byte of Buffer.from('()[]{}";\\@^`~\x7f')) kinds[byte] = delimiter;
+for (const character of ' ,\t\n\r\f\v\x1c\x1d\x1e\x1f') kinds[code(character)] = space;
+for (const character of '()[]{}";\\@^`~\x7f') kinds[code(character)] = delimiter;
 
-const code = (character: string): number => character.charCodeAt(0);
 export const lineFeed = code('\n');
 export const quote = code('"');
 export const backslash = code('\\');
