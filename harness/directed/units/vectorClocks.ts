@@ -268,7 +268,7 @@ export const vectorClockTests: readonly DirectedTest[] = [
   },
   {
     name: 'older-comes-late',
-    mistake: message('mistake-older-arrives'),
+    mistake: message('mistake-older-comes-late'),
     reliesOn: service,
     ...withoutLevel,
     steps: lateVersions,

@@ -10,6 +10,10 @@ export const unitMistakeMessages = {
     en: () => 'does not bring every write to every connected node in time',
     es: () => 'no lleva a tiempo cada escritura a todos los nodos conectados',
   }),
+  'mistake-older-comes-late': entry({
+    en: () => 'lets an older version that arrives late replace a newer one',
+    es: () => 'deja que una versión antigua que llega tarde sustituya a una más nueva',
+  }),
   'mistake-later-write-wins': entry({
     en: () => 'does not order a write after both the stored version and the clock of its client',
     es: () => 'no ordena una escritura después de la versión guardada y del reloj de su cliente',
