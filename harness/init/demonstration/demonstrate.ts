@@ -164,10 +164,11 @@ export function clientFields(
   const { takes, replay } = seen;
   const usage = usageIn(takes);
   const replaying = replay && adapterText(replay, setup);
+  const isGrpc = takes.flat().some(({ sent }) => sent.startsWith(http2Preface));
   return {
     candidates: usage?.candidates,
     // A mapping is easier to read and to change, so it is tried first.
-    ...(usage === undefined && replaying !== undefined
+    ...(usage === undefined && !isGrpc && replaying !== undefined
       ? { adapter: replaying }
       : { adapter: setup.length > 0 ? adapterText(undefined, setup) : undefined, replaying }),
     unmappable:

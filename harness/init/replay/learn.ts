@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Conversation, Listener } from '../../contract/demonstration.ts';
 import type { Call, Calls, Entry, Replay, Sample } from '../../contract/replay.ts';
-import { http2Preface } from '../protocol.ts';
 import { exchange, type Exchange } from './exchange.ts';
 import { hasShape, printsMissing, reportsFailure, shapesOf } from './shapes.ts';
 import { bytesOf, callsOf, entriesIn, pairIn, wordsIn } from './templates.ts';
@@ -26,8 +25,7 @@ const showMs = 1000;
 /** Undefined if no written value was read back. Bytes are far quicker than a client, and work in the simulator too. */
 export async function learnReplay(recording: Recording, signal: AbortSignal): Promise<Replay | undefined> {
   const conversations = recording.takes.at(-1) ?? [];
-  if (conversations.length === 0 || conversations.some(({ sent }) => sent.startsWith(http2Preface)))
-    return undefined;
+  if (conversations.length === 0) return undefined;
   const sampler = new Sampler();
   const { takes, commands, servers } = recording;
   for (const entry of entriesIn(conversations, commands).slice(0, guessesMax)) {

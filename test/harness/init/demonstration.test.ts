@@ -41,6 +41,17 @@ const grpcNode = `
   });
   server.bindAsync('127.0.0.1:7001', grpc.ServerCredentials.createInsecure(), () => {});`;
 
+const grpcClient = `
+  const grpc = require(${JSON.stringify(resolve('node_modules/@grpc/grpc-js'))});
+  const loader = require(${JSON.stringify(resolve('node_modules/@grpc/proto-loader'))});
+  const { Store } = grpc.loadPackageDefinition(loader.loadSync('api/store.proto'));
+  const [method, name, data] = process.argv.slice(2);
+  const store = new Store('127.0.0.1:7001', grpc.credentials.createInsecure());
+  store[method]({ name, data }, (error, item) => {
+    console.log(error ? 'failed' : data ? 'stored' : item.data || 'not found');
+    store.close();
+  });`;
+
 describe('ordeal init with a demonstration', function () {
   this.timeout(180_000);
   const folder = temporaryFolder();
@@ -147,6 +158,24 @@ describe('ordeal init with a demonstration', function () {
       JSON.stringify(manifest().api),
       /"\/Store\/Put","body":\{"name":"\{key\}","data":"\{value\}"/,
     );
+  });
+
+  it('runs the client of a gRPC server whose methods it cannot map', async () => {
+    write({
+      'node.cjs': grpcNode.replace('Put:', 'Execute:'),
+      'client.cjs': grpcClient,
+      'api/store.proto': proto(['Execute', 'Get'].map(method).join('')),
+    });
+    const commands = ['node client.cjs Execute pear ripe', 'node client.cjs Get pear'];
+    const flags = [
+      '--in-memory',
+      '--start',
+      'node node.cjs',
+      ...commands.flatMap((one) => ['--client', one]),
+    ];
+    const { code, stderr } = await runCommand(['init', project(), ...flags]);
+    assert.equal(code, 0, stderr);
+    assert.match(readFileSync(`${project()}/adapter.mjs`, 'utf8'), /node client\.cjs Execute/);
   });
 
   for (const isDurable of [false, true])
