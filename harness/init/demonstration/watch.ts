@@ -15,7 +15,7 @@ import {
 } from '../../contract/demonstration.ts';
 import { Interrupted, ProgramError } from '../../contract/exit.ts';
 import { lastExceptionIn } from '../nodeErrors.ts';
-import { http2Preface, protocolAt } from '../protocol.ts';
+import { protocolAt } from '../protocol.ts';
 import { counterpartsOf, learnReplay, type Recording } from '../replay/learn.ts';
 import { returnsValue } from '../replay/templates.ts';
 import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
@@ -228,7 +228,7 @@ async function seekLeader(
   signal: AbortSignal,
 ): Promise<boolean> {
   const [from] = first;
-  if (from === undefined || from.sent.startsWith(http2Preface) || returnsValue(first)) return false;
+  if (from === undefined || returnsValue(first)) return false;
   const nodes = counterpartsOf(
     from,
     servers.map(({ listeners }) => listeners),

@@ -242,4 +242,12 @@ describe('an adapter from recorded bytes', function () {
       false,
     ]);
   });
+
+  it('takes a field of errors that ends empty for no failure', () => {
+    const replies = ['committed=true error=\n', 'committed=true error=no quorum\n', 'error:\n  timeout\n'];
+    assert.deepEqual(
+      replies.map((reply) => isGeneralError({ key: 'pear', value: '77', reply })),
+      [false, true, true],
+    );
+  });
 });
