@@ -3,6 +3,7 @@ import type { Json } from '../../base/json.ts';
 import { isFlag, splitsBy, type Split } from '../../history/tables/flags.ts';
 import type { FlagMeaning, MappedTable } from '../../history/tables/mapping.ts';
 import { presence } from '../../history/tables/nested.ts';
+import { flagIn } from '../../history/tables/statuses.ts';
 import { unknownColumns } from '../../history/tables/unmapped.ts';
 import type { CheckInput } from '../input.ts';
 import { tableOf } from '../recording.ts';
@@ -32,6 +33,9 @@ export function* outcomeFlags(input: CheckInput, valid: boolean): Iterable<Alter
   if (mapped === undefined) return;
   for (const name of candidatesIn(mapped)) {
     const splits = splitsBy(mapped, name);
+    // A column such as `retried`, which is false in every row, is no reason to doubt the swaps of a valid history.
+    const isConstant = mapped.table.lines.every((_, row) => flagIn(mapped.table.cell(name, row)) === false);
+    if (valid && isConstant && splits.every(({ kind }) => kind === 'conditional')) continue;
     // Inside a response, a false `found` can only mean that nothing was found.
     const isCertain = valid || presence.test(name.split('.')[1] ?? '');
     for (const meaning of isCertain ? (['refused'] as const) : (['refused', 'info'] as const))

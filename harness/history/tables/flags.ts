@@ -6,7 +6,7 @@ import { inEnglish } from '../inEnglish.ts';
 import { canonicalName } from '../operationNames.ts';
 import type { MappedTable } from './mapping.ts';
 import { presence } from './nested.ts';
-import { isCallWord, statusNamed, statusOf, typeOf } from './statuses.ts';
+import { isCallWord, statusNamed, statusOf, typeOf, type Status } from './statuses.ts';
 import type { Table } from './table.ts';
 import { isRead } from './unmapped.ts';
 
@@ -41,8 +41,8 @@ function kindOf(f: string): OperationKind {
 }
 
 /**
- * How a true/false column splits each operation. An operation in which it is constant is left out, because programs
- * often print `false` in fields that do not apply. `found` always applies to a read. O(rows).
+ * How a true/false column splits each operation. An operation in which it is constant is left out, because programs often print `false`
+ * in fields that do not apply. But `found` always applies to a read, and a column that splits nothing may be the result of a cas. O(rows).
  */
 export function splitsBy(mapped: MappedTable, name: string): Split[] {
   const { table, mapping } = mapped;
@@ -64,7 +64,7 @@ export function splitsBy(mapped: MappedTable, name: string): Split[] {
     name === mapping.columns.status &&
     [...groups].some(([f, group]) => kindOf(f) !== 'conditional' && group.true.length > 0) &&
     table.values(name).every(booleanIn);
-  return [...groups].flatMap(([f, group]) => {
+  const splits = [...groups].flatMap(([f, group]) => {
     // If only one value is ever written, as with Go's `omitempty`, an empty cell is the other.
     const orBlank = (rows: number[]): number[] => (rows.length > 0 ? rows : group.blank);
     const rows = {
@@ -75,17 +75,22 @@ export function splitsBy(mapped: MappedTable, name: string): Split[] {
     const varies = applies && rows.false.length > 0 && rows.true !== rows.false;
     return varies ? [{ kind: kindOf(f), rows }] : [];
   });
+  const refused = groups.get('cas')?.false ?? [];
+  if (splits.length > 0 || refused.length === 0 || presence.test(name)) return splits;
+  return [{ kind: 'conditional', rows: { true: [], false: refused } }];
 }
 
-function isSuccess({ table, mapping: { columns, statuses } }: MappedTable, f: string, row: number): boolean {
-  const event = table.cell(columns.event, row);
+function isSuccess(mapped: MappedTable, f: string, row: number): boolean {
+  const event = mapped.table.cell(mapped.mapping.columns.event, row);
   if (isCallWord(event) || (typeOf(event) ?? 'ok') !== 'ok') return false;
-  const cells = {
-    status: table.cell(columns.status, row),
-    error: table.cell(columns.error, row),
-    output: null,
-  };
-  return (statusOf(f, cells, statuses) ?? 'ok') === 'ok';
+  return (statusIn(mapped, f, row) ?? 'ok') === 'ok';
+}
+
+/** How a row ended, by its status and its error alone. */
+export function statusIn({ table, mapping }: MappedTable, f: string, row: number): Status | undefined {
+  const status = table.cell(mapping.columns.status, row);
+  const error = table.cell(mapping.columns.error, row);
+  return statusOf(f, { status, error, output: null }, mapping.statuses);
 }
 
 /** Throws UsageError unless these are true/false columns. */
@@ -115,12 +120,11 @@ export function flaggedRows(mapped: MappedTable): ReadonlyMap<number, Flagged> {
   const { columns, flags = {} } = mapped.mapping;
   const flagged = new Map<number, Flagged>();
   for (const name of [columns.status, columns.swapped])
-    for (const { kind, rows } of name !== undefined && isFlag(mapped.table, name)
-      ? splitsBy(mapped, name)
-      : [])
-      for (const row of rows.false)
-        if (name === columns.status) flagged.set(row, 'info');
-        else if (kind !== 'read') flagged.set(row, refusals[kind]);
+    if (name !== undefined && isFlag(mapped.table, name))
+      for (const { kind, rows } of splitsBy(mapped, name))
+        for (const row of rows.false)
+          if (name === columns.status) flagged.set(row, 'info');
+          else if (kind !== 'read') flagged.set(row, refusals[kind]);
   for (const [name, meanings] of Object.entries(flags))
     for (const { kind, rows } of splitsBy(mapped, name))
       for (const value of ['true', 'false'] as const)

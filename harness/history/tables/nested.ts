@@ -12,7 +12,7 @@ import { rolesIn, type Columns } from './roles.ts';
 
 const requestNames = ['request', 'op', 'operation'];
 const listNames = ['ops', 'operations', 'events', 'statements', 'actions'];
-export const presence = /^(?:exists|found)$/i;
+export const presence = /^(?:exists|found|present)$/i;
 
 /**
  * Returns the same object if nothing in it is nested. `onOther` gets the fields of a response that have no role, and those that a nested

@@ -3,10 +3,9 @@ import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { microNamed, transactionF } from '../formats/transactions.ts';
 import { inEnglish } from '../inEnglish.ts';
-import { flaggedRows, refusals } from './flags.ts';
+import { flaggedRows, refusals, statusIn } from './flags.ts';
 import type { MappedTable } from './mapping.ts';
 import type { Role } from './roles.ts';
-import { statusOf } from './statuses.ts';
 import { Table, type Row } from './table.ts';
 import { Times } from './times.ts';
 
@@ -34,12 +33,7 @@ export function groupedByTransaction(mapped: MappedTable): MappedTable {
   const flagged = flaggedRows(mapped);
   const isAbsent = (row: number): boolean => flagged.get(row) === refusals.read;
   const isOk = (row: number): boolean =>
-    (!flagged.has(row) || isAbsent(row)) &&
-    statusOf(
-      '',
-      { status: cell('status', row), error: cell('error', row), output: null },
-      mapping.statuses,
-    ) === 'ok';
+    (!flagged.has(row) || isAbsent(row)) && statusIn(mapped, '', row) === 'ok';
 
   const rowOf = (rows: readonly number[]): Row[] => {
     const [first = 0, last = 0] = [rows[0], rows.at(-1)];

@@ -194,6 +194,34 @@ describe('check on the records of other languages', () => {
     assert.deepEqual([rowOf(omitsAll).valid, rowOf(findsNothing).valid], ['unknown', 'unknown']);
   });
 
+  it('asks whether a flag of any name that is always false is the result of a cas', () => {
+    const rows = (read: number, elsewhere?: false): object[] =>
+      [
+        { op: 'put', value: 1, won: elsewhere },
+        { op: 'cas', expected: read === 3 ? 1 : 2, value: 3, won: false },
+        { op: 'get', output: read, won: elsewhere },
+      ].map((call, at) => ({ client: at, key: 'x', status: 'ok', ...times(at), ...call }));
+    const refused = { mapping: { flags: { won: { false: 'refused' } } } } as const;
+    for (const history of [rows(1), rows(1, false), rows(3)])
+      assert.match(rowOf(history).reasons.join(), /false in column 'won'/);
+    assert.deepEqual(
+      [rows(1), rows(1, false), rows(3)].map((history) => rowOf(history, refused).valid),
+      [true, true, false],
+    );
+    assert.equal(rowOf(rows(3, false)).valid, true);
+  });
+
+  it('neither accuses nor passes a read of 0 that is not `present`', () => {
+    const calls = [
+      { op: 'get', output: 0, present: false },
+      { op: 'put', value: 0, present: false },
+    ];
+    for (const order of [calls, calls.toReversed()]) {
+      const rows = order.map((call, at) => ({ client: at, key: 'x', ...times(at), ...call }));
+      assert.match(rowOf(rows, { initial: null }).reasons.join(), /false in column 'present'/);
+    }
+  });
+
   it('makes a column of every nested field', () => {
     const rows = nested(
       [{ Op: 'put', Table: 'a', Key: 'k', Value: 1, Start: 9 }, { Term: 1 }],

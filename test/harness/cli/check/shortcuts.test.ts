@@ -49,6 +49,32 @@ describe('the shortcuts of check', () => {
     assert(omitted > 20);
   });
 
+  it("accepts each of etcd's responses at its own revision, and at no other", () => {
+    const key = fc.constantFrom('a', 'b');
+    const request = fc.record({ f: fc.constantFrom('range', 'put', 'delete'), key });
+    for (const run of fc.sample(fc.array(request, { maxLength: 8 }), seeded)) {
+      let store = etcd.init(null);
+      // The obvious model: a revision, and for each key the revision and count of its writes.
+      let revision = 1;
+      const written = new Map<string, [revision: number, version: number]>();
+      for (const { f, key } of run) {
+        const old = written.get(key);
+        if (f === 'put') written.set(key, [++revision, (old?.[1] ?? 0) + 1]);
+        if (f === 'delete' && written.delete(key)) revision++;
+        const success = [f === 'put' ? { put: { key, value: 0 } } : { delete: key }];
+        const input = f === 'range' ? { f, value: { key } } : { f: 'transact', value: { success } };
+        const kvs = old ? [[key, 0, ...old]] : [];
+        const results = [f === 'put' ? null : { deleted: kvs.length }];
+        const response = f === 'range' ? { kvs, count: kvs.length } : { succeeded: true, results };
+        const stepAt = (at: number) => etcd.step(store, input, { value: { ...response, revision: at } });
+        for (const distance of [-2, -1, 1, 2]) assert.equal(stepAt(revision + distance), 'inconsistent');
+        const next = stepAt(revision);
+        assert(next !== 'inconsistent', JSON.stringify(run));
+        store = next;
+      }
+    }
+  });
+
   it("names etcd's states alike only if they had the same entries at every revision", () => {
     const key = fc.constantFrom('a', 'b', 'c');
     const operation = fc.oneof(
