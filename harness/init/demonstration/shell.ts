@@ -6,7 +6,7 @@ import { orElse } from '../../base/orElse.ts';
 import type { ClientSetting } from '../../contract/demonstration.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { tailOf, textBefore } from '../../runtime/process/tailOf.ts';
-import { replyOf } from '../../targets/submission/clientCommand.ts';
+import { replyOf, type Traffic } from '../../targets/submission/clientReply.ts';
 import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 
 const linesShown = 8;
@@ -53,12 +53,12 @@ export class Shell {
     return !this.isRunning && this.child.exitCode !== 0;
   }
 
-  /** Kills what is left of a client, and returns the reply that an adapter would get. Empty if it hung or `received` nothing. */
-  end(received: string): string {
+  /** Kills what is left of a client, and returns the reply that an adapter would get. Empty if it hung or got no response. */
+  end(connections: readonly Traffic[]): string {
     const code = this.child.exitCode;
     orElse(() => process.kill(-this.child.pid!, 'SIGKILL'), false);
     const output = Buffer.from(textBefore(this.log, Infinity, replyBytesMax)).toString('latin1');
-    return code === null || received === '' ? '' : replyOf(code, output, received);
+    return code === null ? '' : replyOf(code, output, connections);
   }
 
   /** The end of what it has printed. */

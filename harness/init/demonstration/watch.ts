@@ -210,8 +210,7 @@ function commandRunner(request: ClientSetting, recorder: Recorder, signal: Abort
     const shell = new Shell(command, 'ignore', request);
     await followClient(shell, recorder, signal, sampleMsMax);
     const conversations = recorder.take();
-    const whole = (side: 'sent' | 'received'): string => conversations.map((each) => each[side]).join('');
-    return { reply: shell.end(whole('received')), sent: whole('sent') };
+    return { reply: shell.end(conversations), sent: conversations.map(({ sent }) => sent).join('') };
   };
   return (command, to) => (last = last.then(() => run(command, to)));
 }

@@ -11,6 +11,7 @@ import { NotApplied } from '../../contract/definiteErrors.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { allProcesses, socketInodes, stateOf, tcpSockets } from '../../runtime/platform.ts';
 import type { Endpoint } from '../../runtime/process/nodeClient.ts';
+import { replyOf, type Traffic } from './clientReply.ts';
 
 export interface CommandSetting {
   readonly node: Endpoint;
@@ -28,7 +29,7 @@ interface Invocation extends Pick<CommandSetting, 'node'>, Pick<ClientCommand, '
   readonly requests: string[];
   /** The connections on which its latest request has no response. */
   readonly waiting: Set<Socket>;
-  received: string;
+  readonly connections: Traffic[];
   isRepeated: boolean;
 }
 
@@ -38,19 +39,6 @@ const requestBytesMin = 8;
 /** By the id of the shell. A process has the listeners only once, so all its clients share these. */
 const invocations = new Map<number, Invocation>();
 const listeners = new Map<string, Promise<unknown>>();
-
-const statusWord = /err|fail|time[d_ ]*out|unavailable|quorum|leader|retry|busy|found|exist|true|false/g;
-
-/**
- * The exit code, the words of status that the client `received`, and its output without dates, times and durations. Many clients
- * print the same for a refusal as for a success or a missing key, so the output alone would not tell them apart.
- */
-export function replyOf(code: number, output: string, received: string): string {
-  const times =
-    /\b\d{4}[/-]\d\d[/-]\d\d(T|\b)|\d\d:\d\d:\d\d([.,]\d+)?|\b\d+(\.\d+)? ?(ns|us|\xc2\xb5s|ms|s)\b/g;
-  const words = [...new Set(received.toLowerCase().match(statusWord))].sort();
-  return `exit ${code} [${words.join(' ')}]\n${output.replaceAll(times, 'TIME')}`;
-}
 
 function killGroup(id: number): void {
   orElse(() => process.kill(-id, 'SIGKILL'), false);
@@ -82,7 +70,7 @@ export async function runClientCommand(call: ClientCommand, setting: CommandSett
     sockets: [],
     requests: [],
     waiting: new Set(),
-    received: '',
+    connections: [],
     isRepeated: false,
   };
   if (invocations.size === 0) process.once('exit', killAll);
@@ -105,12 +93,13 @@ export async function runClientCommand(call: ClientCommand, setting: CommandSett
   for (const socket of invocation.sockets) socket.destroy();
   if (code === null || output.length > outputMax) throw new Error('the client did not finish');
   if (invocation.isRepeated) throw new Error('the client tried to repeat its request');
+  const reply = replyOf(code, output, invocation.connections);
   // Many clients print the same for a node that is down as for a success or a missing key.
-  if (invocation.requests.length === 0 || invocation.waiting.size > 0)
+  if (invocation.requests.length === 0 || invocation.waiting.size > 0 || reply === '')
     throw new Error(
       `the node did not respond to the client, which printed ${JSON.stringify(output.slice(-200))}`,
     );
-  return replyOf(code, output, invocation.received);
+  return reply;
 }
 
 function listenAt(address: string): Promise<unknown> {
@@ -131,14 +120,17 @@ function relay(caller: Socket): void {
   let carriesRequest = false;
   // The mark may arrive in pieces.
   let tail = '';
+  const traffic: Traffic = { sent: '', received: '' };
+  invocation.connections.push(traffic);
   sockets.push(caller, server);
   caller.on('error', () => server.destroy()).on('end', () => server.end());
   server.on('error', () => caller.destroy()).pipe(caller);
   server.on('data', (chunk: Buffer) => {
     waiting.delete(caller);
-    if (invocation.received.length < outputMax) invocation.received += chunk.toString('latin1');
+    if (traffic.received.length < outputMax) traffic.received += chunk.toString('latin1');
   });
   caller.on('data', (chunk: Buffer) => {
+    if (traffic.sent.length < outputMax) traffic.sent += chunk.toString('latin1');
     const text = tail + chunk.toString('latin1');
     if (mark !== undefined) tail = text.slice(Math.max(0, text.length - mark.length + 1));
     if (text.includes(mark ?? '')) {

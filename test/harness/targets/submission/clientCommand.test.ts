@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { createServer as createHttp2Server } from 'node:http2';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { ClientCommand } from '../../../../harness/contract/adapter.ts';
 import { isLinux } from '../../../../harness/runtime/platform.ts';
@@ -109,6 +110,43 @@ describe("a program's own client", function () {
     const [missing, refusal] = [await nodeWith('NotFound'), await nodeWith('ErrNoQuorum')];
     assert.equal(await run(missing.port, command), 'exit 0 [found]\nnot found\n');
     assert.equal(await run(refusal.port, command), 'exit 0 [err quorum]\nnot found\n');
+  });
+
+  describe('over gRPC', () => {
+    const reply = (stream, message: readonly number[]) => {
+      stream.respond({ ':status': 200 }, { waitForTrailers: true });
+      stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': 0 }));
+      stream.end(Buffer.from([0, 0, 0, 0, message.length, ...message]));
+    };
+
+    /** The client prints the same whatever happens, and gives up when the node sends a ping. */
+    async function replyTo(respond): Promise<string> {
+      const server = createHttp2Server().on('stream', (stream) => {
+        stream.on('error', () => undefined).resume();
+        stream.on('end', () => respond(stream));
+      });
+      servers.push(server);
+      const client = `
+        const end = () => { console.log("not found"); process.exit(); };
+        const dial = () => require("node:http2").connect("http://${host}:${dialled}");
+        const [unused, session] = [dial(), dial().on("ping", end)];
+        const call = session.request({ ":method": "POST", ":path": "/Store/Get" }).on("close", end).resume();
+        call.end(Buffer.from([0, 0, 0, 0, 6, 10, 4, ...Buffer.from("pear")]));`;
+      return run(await listening(server), `'${process.execPath}' -e '${client}'`, { mark: 'pear' });
+    }
+
+    it('does not take a ping for a response', () =>
+      assert.rejects(
+        replyTo((stream) => stream.session.ping(() => undefined)),
+        /did not respond/,
+      ));
+
+    it('tells an error, a true field and a false one apart', async () => {
+      const unavailable = (stream) => stream.respond({ 'grpc-status': 14 }, { endStream: true });
+      assert.equal(await replyTo(unavailable), 'exit 0 [grpc-unavailable]\nnot found\n');
+      assert.equal(await replyTo((stream) => reply(stream, [8, 1])), 'exit 0 [field-1]\nnot found\n');
+      assert.equal(await replyTo((stream) => reply(stream, [])), 'exit 0 []\nnot found\n');
+    });
   });
 
   it('may ask for the leader first', async () => {
