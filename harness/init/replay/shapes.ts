@@ -85,7 +85,7 @@ export function endOf(reply: string): string {
 
 /** A word of failure, unless it names a field that is empty. */
 const failureWord =
-  /(err(or)?|fail(ed|ure)?|timed?.?out|unavailable|no.?quorum|not?.?leader)(?![a-z])(?!\w*"?\s*[:=]\s*("(ok)?"|\[\]|0\b|null|none|false|<nil>|$))/i;
+  /(err(or)?|fail(ed|ure)?|timed?.?out|unavailable|no.?quorum|not?.?leader)(?![a-z])(?!\w*"?\s*[:=]\s*("(ok)?"|\[\]|0\b|null|none|false|<nil>))(?!\w*=\s*$)/i;
 
 /** A write may take effect although its reply says that it failed, as when a quorum responds too late. */
 export function reportsFailure(sample: Sample): boolean {

@@ -250,4 +250,9 @@ describe('an adapter from recorded bytes', function () {
       [false, true, true],
     );
   });
+
+  it('takes an error with an empty message for a failure', () => {
+    for (const reply of ['ERROR: \n', 'Put failed: ', 'NOT_LEADER:'])
+      assert(isGeneralError({ key: 'pear', value: '77', reply }), reply);
+  });
 });
