@@ -42,6 +42,7 @@ export type Latencies = Pick<Profile, 'readMs' | 'writeMs' | 'isComputed'>;
 export function latenciesOf(results: SubjectResults, measured: Measured): Latencies | null {
   const [load] = measured.loads;
   if (load === undefined || load.all.response.meanMs === null) return null;
+  // The formula ranks only simulated results. Real processes are ranked by what was measured.
   const estimate = measured === results.sim ? results.estimate : undefined;
   if (estimate) return { readMs: estimate.readMs, writeMs: estimate.writeMs, isComputed: true };
   const [readMs, writeMs] = [measuredMeanMs('read', measured), measuredMeanMs('write', measured)];

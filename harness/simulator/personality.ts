@@ -22,7 +22,7 @@ export interface Personality {
   /**
    * Measured delays of whole requests, which include the receiver's work. If set, a client's hop takes `other` in place of
    * `client`, and the node that takes a write needs `write` for its own disk, as its peers do. A program's HTTP requests
-   * to its peers count as writes by their method.
+   * to its peers count as writes by their method. Its own disk takes no time.
    */
   readonly measured?: Legs | undefined;
   /** Which unsynced records survive a crash: none, or a random prefix. */

@@ -84,6 +84,7 @@ const quorum: PlannedProtocol = {
     // A level such as QUORUM means a majority to those who ask for it.
     const sizes = has(...levelOptions) ? [{}] : quorumSizes(replicas, mustBeLinearizable);
     if (mustBeLinearizable || has(...Object.keys(oneRoundOptions))) return sizes;
+    // A weaker guarantee may do without read repair, or with one round.
     const repairs = [{}, { readRepair: 'off' }, oneRoundOptions];
     return repairs.flatMap((repair) => sizes.map((size) => Object.assign({}, size, repair)));
   },
