@@ -40,7 +40,7 @@ function statusWordsOf({ sent, received }: Traffic): readonly string[] | 'silent
   if (ended.length < requests.length) return 'unanswered';
   if (ended.length === 0) return 'silent';
   return responses.flatMap(({ status = 'OK', details = '', body = {} }) => [
-    ...(status === 'OK' ? [] : [`grpc-${String(status).toLowerCase()}`]),
+    ...(status === 'OK' ? [] : [`grpc-${(status as string).toLowerCase()}`]),
     // Protobuf leaves out a field that is false, so only the numbers of the others show a refusal.
     ...Object.keys(fieldsOf(body)).map((number) => `field-${number}`),
     ...wordsIn(JSON.stringify([details, body])),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { createServer as createHttp2Server } from 'node:http2';
+import { createServer as createHttp2Server, type ServerHttp2Stream } from 'node:http2';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { ClientCommand } from '../../../../harness/contract/adapter.ts';
 import { isLinux } from '../../../../harness/runtime/platform.ts';
@@ -113,14 +113,14 @@ describe("a program's own client", function () {
   });
 
   describe('over gRPC', () => {
-    const reply = (stream, message: readonly number[]) => {
+    const reply = (stream: ServerHttp2Stream, message: readonly number[]): void => {
       stream.respond({ ':status': 200 }, { waitForTrailers: true });
       stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': 0 }));
       stream.end(Buffer.from([0, 0, 0, 0, message.length, ...message]));
     };
 
     /** The client prints the same whatever happens, and gives up when the node sends a ping. */
-    async function replyTo(respond): Promise<string> {
+    async function replyTo(respond: (stream: ServerHttp2Stream) => void): Promise<string> {
       const server = createHttp2Server().on('stream', (stream) => {
         stream.on('error', () => undefined).resume();
         stream.on('end', () => respond(stream));
@@ -137,12 +137,13 @@ describe("a program's own client", function () {
 
     it('does not take a ping for a response', () =>
       assert.rejects(
-        replyTo((stream) => stream.session.ping(() => undefined)),
+        replyTo((stream) => stream.session!.ping(() => undefined)),
         /did not respond/,
       ));
 
     it('tells an error, a true field and a false one apart', async () => {
-      const unavailable = (stream) => stream.respond({ 'grpc-status': 14 }, { endStream: true });
+      const unavailable = (stream: ServerHttp2Stream): void =>
+        stream.respond({ 'grpc-status': 14 }, { endStream: true });
       assert.equal(await replyTo(unavailable), 'exit 0 [grpc-unavailable]\nnot found\n');
       assert.equal(await replyTo((stream) => reply(stream, [8, 1])), 'exit 0 [field-1]\nnot found\n');
       assert.equal(await replyTo((stream) => reply(stream, [])), 'exit 0 []\nnot found\n');
