@@ -3,7 +3,6 @@ import type { Json } from '../../base/json.ts';
 import { isFlag, splitsBy, type Split } from '../../history/tables/flags.ts';
 import type { FlagMeaning, MappedTable } from '../../history/tables/mapping.ts';
 import { presence } from '../../history/tables/nested.ts';
-import { flagIn } from '../../history/tables/statuses.ts';
 import { unknownColumns } from '../../history/tables/unmapped.ts';
 import type { CheckInput } from '../input.ts';
 import { tableOf } from '../recording.ts';
@@ -33,11 +32,11 @@ export function* outcomeFlags(input: CheckInput, valid: boolean): Iterable<Alter
   if (mapped === undefined) return;
   for (const name of candidatesIn(mapped)) {
     const splits = splitsBy(mapped, name);
-    // A column such as `retried`, which is false in every row, is no reason to doubt the swaps of a valid history.
-    const isConstant = mapped.table.lines.every((_, row) => flagIn(mapped.table.cell(name, row)) === false);
-    if (valid && isConstant && splits.every(({ kind }) => kind === 'conditional')) continue;
+    // A column such as `retried` or `shard` is no reason to doubt a valid history, or that an operation ended.
+    const isWeak = splits.some((split) => split.isWeak);
+    if (isWeak && (valid || isNumeric(mapped, name))) continue;
     // Inside a response, a false `found` can only mean that nothing was found.
-    const isCertain = valid || presence.test(name.split('.')[1] ?? '');
+    const isCertain = valid || isWeak || presence.test(name.split('.')[1] ?? '');
     for (const meaning of isCertain ? (['refused'] as const) : (['refused', 'info'] as const))
       for (const value of ['false', 'true'] as const) {
         if (value === 'true' && name === mapped.mapping.columns.status) continue;
@@ -57,6 +56,11 @@ export function* outcomeFlags(input: CheckInput, valid: boolean): Iterable<Alter
   }
 }
 
+/** 0 and 1 also number shards and attempts, so they count only where an operation can be refused. */
+function isNumeric({ table }: MappedTable, name: string): boolean {
+  return table.values(name).some((cell) => typeof cell === 'number');
+}
+
 /** Whether the rows with this value look like operations that did not succeed. */
 function isPlausible(
   mapped: MappedTable,
@@ -74,11 +78,9 @@ function isPlausible(
   // Reads that returned data show that the column is about something else, such as a cache.
   if (splits.some(({ kind, rows }) => kind === 'read' && !rows[value].map(resultOf).every(isEmpty)))
     return false;
-  // 0 and 1 also number shards and attempts, so they count only where an operation can be refused.
-  const isNumeric = table.values(name).some((cell) => typeof cell === 'number');
   const hasResult = (row: number): boolean =>
     typeof table.cell(columns.output, row) === 'boolean' || table.cell(columns.swapped, row) !== null;
   return splits.some(({ kind, rows }) =>
-    kind === 'conditional' ? !rows[value].every(hasResult) : kind === 'read' || !isNumeric,
+    kind === 'conditional' ? !rows[value].every(hasResult) : kind === 'read' || !isNumeric(mapped, name),
   );
 }

@@ -32,7 +32,7 @@ export function* omittedZeros(input: CheckInput, valid: boolean): Iterable<Alter
   if (!valid && emptyReads.length > 0 && !table.values(output).includes(zero) && isWritten())
     yield { choice, apply: remapped(input, { nulls: [zero] }) };
   // Only a field such as `found` tells a read of zero from a read of nothing.
-  const found = table.names.find((name) => presence.test(name.slice(name.indexOf('.') + 1)));
+  const found = table.names.find((name) => presence.test(name));
   if (found === undefined) return;
   const writes = rowsOf(mapped, (f) => /^(?:put|write|set)$/.test(f));
   const hits = emptyReads.filter((row) => table.cell(found, row) === true);

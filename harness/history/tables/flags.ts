@@ -1,11 +1,11 @@
 /** True/false columns that say how an operation ended, such as `won` for a cas or `exists` for a read. */
 import type { Json } from '../../base/json.ts';
-import { UsageError } from '../../contract/exit.ts';
 import { keyText } from '../../specs/describe.ts';
 import { inEnglish } from '../inEnglish.ts';
 import { canonicalName } from '../operationNames.ts';
 import type { MappedTable } from './mapping.ts';
 import { presence } from './nested.ts';
+import { missingColumn } from './roles.ts';
 import { isCallWord, statusNamed, statusOf, typeOf, type Status } from './statuses.ts';
 import type { Table } from './table.ts';
 import { isRead } from './unmapped.ts';
@@ -19,6 +19,8 @@ export type OperationKind = 'read' | 'conditional' | 'infallible';
 export interface Split {
   readonly kind: OperationKind;
   readonly rows: Readonly<Record<'true' | 'false', readonly number[]>>;
+  /** The column is false wherever an operation succeeded, so it may well be about something else. */
+  readonly isWeak?: boolean;
 }
 
 function booleanIn(cell: Json): boolean | undefined {
@@ -42,26 +44,25 @@ function kindOf(f: string): OperationKind {
 
 /**
  * How a true/false column splits each operation. An operation in which it is constant is left out, because programs often print `false`
- * in fields that do not apply. But `found` always applies to a read, and a column that splits nothing may be the result of a cas. O(rows).
+ * in fields that do not apply. But `found` always applies to a query, and a column that splits nothing may be the result of a cas. O(rows).
  */
 export function splitsBy(mapped: MappedTable, name: string): Split[] {
   const { table, mapping } = mapped;
   const groups = new Map<string, Record<'true' | 'false' | 'blank', number[]>>();
+  const isStatus = name === mapping.columns.status;
   const saysOk = (row: number): boolean => statusNamed(table.cell(mapping.columns.error, row)) === 'ok';
   for (let row = 0; row < table.length; row++) {
     const f = mapping.operations[keyText(table.cell(mapping.columns.f, row))] ?? 'txn';
     if (!isSuccess(mapped, f, row)) continue;
     const group = groups.get(f) ?? { true: [], false: [], blank: [] };
-    const cell = table.cell(name, row) ?? (name === mapping.columns.status && saysOk(row) ? true : null);
+    const cell = table.cell(name, row) ?? (isStatus && saysOk(row) ? true : null);
     // A status that was not filtered out means success, however it is spelt.
-    group[
-      cell === null ? 'blank' : booleanIn(cell) || name === mapping.columns.status ? 'true' : 'false'
-    ].push(row);
+    group[cell === null ? 'blank' : booleanIn(cell) || isStatus ? 'true' : 'false'].push(row);
     groups.set(f, group);
   }
   // A status that is not just the result of a cas applies to every update, even if none of them succeeded.
   const isGeneral =
-    name === mapping.columns.status &&
+    isStatus &&
     [...groups].some(([f, group]) => kindOf(f) !== 'conditional' && group.true.length > 0) &&
     table.values(name).every(booleanIn);
   const splits = [...groups].flatMap(([f, group]) => {
@@ -71,13 +72,15 @@ export function splitsBy(mapped: MappedTable, name: string): Split[] {
       true: isGeneral && !isRead(f) ? group.true : orBlank(group.true),
       false: orBlank(group.false),
     };
-    const applies = isGeneral || rows.true.length > 0 || (isRead(f) && presence.test(name));
+    const applies =
+      isGeneral || rows.true.length > 0 || (presence.test(name) && (isRead(f) || f === 'contains'));
     const varies = applies && rows.false.length > 0 && rows.true !== rows.false;
     return varies ? [{ kind: kindOf(f), rows }] : [];
   });
   const refused = groups.get('cas')?.false ?? [];
   if (splits.length > 0 || refused.length === 0 || presence.test(name)) return splits;
-  return [{ kind: 'conditional', rows: { true: [], false: refused } }];
+  const isWeak = [...groups.values()].every((group) => group.true.length + group.blank.length === 0);
+  return [{ kind: 'conditional', rows: { true: [], false: refused }, isWeak }];
 }
 
 function isSuccess(mapped: MappedTable, f: string, row: number): boolean {
@@ -96,10 +99,7 @@ export function statusIn({ table, mapping }: MappedTable, f: string, row: number
 /** Throws UsageError unless these are true/false columns. */
 export function rejectUnusableFlags(table: Table, names: readonly string[]): void {
   for (const name of names) {
-    if (!table.names.includes(name))
-      throw new UsageError(
-        `${table.file} has no column '${name}'; its columns are ${table.names.join(', ')}`,
-      );
+    if (!table.names.includes(name)) throw missingColumn(table.file, table.names, name);
     const row = otherRow(table, name);
     if (row >= 0)
       table.reject(row, `expected true or false in ${name}, found ${JSON.stringify(table.cell(name, row))}`);

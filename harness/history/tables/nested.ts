@@ -6,13 +6,14 @@
  *     {"session":1,"ops":[{"op":"write","key":"x","value":1},{"op":"read","key":"y","value":null}]}
  */
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../base/json.ts';
+import { keyText } from '../../specs/describe.ts';
 import { isTransaction, transactionF, withMicros } from '../formats/transactions.ts';
 import { canonicalName } from '../operationNames.ts';
 import { rolesIn, type Columns } from './roles.ts';
 
 const requestNames = ['request', 'op', 'operation'];
 const listNames = ['ops', 'operations', 'events', 'statements', 'actions'];
-export const presence = /^(?:exists|found|present)$/i;
+export const presence = /^(?:\w+\.)?(?:exists|found|present)$/i;
 
 /**
  * Returns the same object if nothing in it is nested. `onOther` gets the fields of a response that have no role, and those that a nested
@@ -44,11 +45,14 @@ export function flattened(
     if (!presence.test(one)) onOther?.(one, fieldsOf(response)[one] ?? null);
     return `${output}.${one}`;
   });
+  const isAbsent = Object.entries(answered).some(([one, cell]) => cell === false && presence.test(one));
+  const isCas = canonicalName(keyText(asked['operation'] ?? '')) === 'cas';
   // The column of results exists even if all are left out, and so does one that a saved mapping names.
   const columns: Record<string, Json | undefined> = { output: undefined, ...others };
   for (const one of [chosen.key, chosen.value])
     if (one === 'key' || one === 'input') columns[one] ??= undefined;
-  for (const [one, cell] of Object.entries({ ...asked, ...answered })) {
+  const nested = { ...asked, ...answered, ...(isAbsent && !isCas && { output: null }) };
+  for (const [one, cell] of Object.entries(nested)) {
     const outer = columns[one] ?? null;
     if (outer !== null && cell !== null && outer !== cell) onOther?.(one, outer);
     columns[one] = cell ?? outer;
@@ -71,9 +75,7 @@ function responseColumns(response: Json, isRust: boolean, nameOfOther: (name: st
   // In Porcupine's etcd model, `unknown` is the status and `ok` only the result of a cas.
   const hasStatus = unknown === undefined || status?.toLowerCase() !== 'ok';
   const ending = hasStatus ? { status, swapped } : { swapped: swapped ?? status };
-  const columns = columnsFrom(response, { ...ending, error, unknown, output: value ?? output }, nameOfOther);
-  const isAbsent = Object.entries(response).some(([name, cell]) => cell === false && presence.test(name));
-  return isAbsent ? { ...columns, output: null } : columns;
+  return columnsFrom(response, { ...ending, error, unknown, output: value ?? output }, nameOfOther);
 }
 
 /** All fields of an object. Those with a role are named after it, since each kind of operation may call them otherwise. */

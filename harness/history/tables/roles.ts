@@ -88,9 +88,11 @@ export function columnsOf(header: readonly string[], given: Columns = {}): Colum
 /** Throws UsageError if a given column does not exist. */
 export function rejectMissingColumns(file: string, header: readonly string[], given: Columns): void {
   const missing = Object.values(given).find((name) => !header.map(inEnglish).includes(inEnglish(name)));
-  if (missing !== undefined)
-    throw new UsageError(`${file} has no column '${missing}'; its columns are ${header.join(', ')}`);
+  if (missing !== undefined) throw missingColumn(file, header, missing);
 }
+
+export const missingColumn = (file: string, header: readonly string[], name: string): UsageError =>
+  new UsageError(`${file} has no column '${name}'; its columns are ${header.join(', ')}`);
 
 const cachedMax = 1000;
 const cached = new Map<string, Columns>();

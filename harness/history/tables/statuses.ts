@@ -1,6 +1,4 @@
-/**
- * The words for event types and outcomes. A word that only says that something went wrong means `info`, not `fail`.
- */
+/** The words for event types and outcomes. A word that only says that something went wrong means `info`, not `fail`. */
 import type { Json, JsonObject } from '../../base/json.ts';
 import type { OpType } from '../../contract/event.ts';
 import { keyText } from '../../specs/describe.ts';
@@ -33,9 +31,9 @@ export const isOutcome = (response: Json): boolean =>
 export const isNoError = (error: Json): boolean =>
   error === null || /^(?:|[-–—]+|0|2\d\d|false|no|ok|success|no[ _]?error)$/i.test(keyText(error));
 
-/** The boolean in an `unknown` or `swapped` cell; undefined if it is empty. */
+/** The boolean in an `unknown` or `swapped` cell; undefined if it is empty. PostgreSQL writes true as `t`. */
 export const flagIn = (cell: Json): boolean | undefined =>
-  cell === null || cell === '' ? undefined : statusNamed(cell) === 'ok';
+  cell === null || cell === '' ? undefined : statusNamed(cell) === 'ok' || /^[ty]$/i.test(keyText(cell));
 
 /** Typical error messages. */
 export const failureWords =

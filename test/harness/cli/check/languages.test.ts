@@ -112,6 +112,9 @@ const forms: Readonly<Record<string, readonly [Writer, unknown?: readonly string
   'Go rows whose ok is left out when false': [
     (call, at) => ({ ...flat(call), error: undefined, ...omitted({ ok: !call.timedOut }), ...times(at) }),
   ],
+  "PostgreSQL's t and f": [
+    (call, at) => ({ ...flat(call), swapped: { true: 't', false: 'f' }[`${call.swapped}`], ...times(at) }),
+  ],
   "Go's time.Time": [timed((time) => `2026-01-01T10:00:00.0000000${twoDigits(time)}+01:00`)],
   "Go's time.Duration as text": [timed((time) => `1m${time}.5s`)],
   "Python's time.time()": [timed((time) => 1_767_261_600.25 + time / 8)],
@@ -209,6 +212,38 @@ describe('check on the records of other languages', () => {
       [true, true, false],
     );
     assert.equal(rowOf(rows(3, false)).valid, true);
+  });
+
+  it('reads a column beside a cas by the rows that succeeded, however it spells false', () => {
+    const validOf = (swap: object, read: number, ...cells: readonly unknown[]) =>
+      rowOf(
+        [
+          { op: 'put', value: 1, status: 'ok' },
+          { op: 'cas', expected: 1, value: 3, status: 'ok' },
+          { op: 'cas', ...swap },
+          { op: 'get', output: read, status: 'ok' },
+        ].map((call, at) => ({ client: at, key: 'x', extra: cells[at], ...times(at), ...call })),
+      ).valid;
+    const lost = { expected: 8, value: 9, status: 'timeout' };
+    assert.equal(validOf({ expected: 3, value: 4, status: 'ok' }, 4, 'f', 't', 'f', 'f'), 'unknown');
+    assert.equal(validOf(lost, 3, false, false, true, false), true);
+    assert.equal(validOf(lost, 1, 0, 0, 0, 0), false);
+  });
+
+  it('takes `present` for the result of contains, but not of a cas', () => {
+    const absent = nested([{ Op: 'add', Value: 1 }, {}], [{ Op: 'contains', Value: 1 }, { Present: false }]);
+    assert.match(rowOf(absent).reasons.join(), /false in column 'Output\.Present'/);
+    const refused = { mapping: { flags: { 'Output.Present': { false: 'refused' } } } } as const;
+    assert.equal(rowOf(absent, refused).valid, false);
+    const swapped = nested(
+      [{ Op: 'put', Value: 1 }, { Present: false }],
+      [
+        { Op: 'cas', Expect: 1, Value: 2 },
+        { Value: true, Present: false },
+      ],
+      [{ Op: 'get' }, { Value: 2, Present: true }],
+    );
+    assert.equal(rowOf(swapped).valid, true);
   });
 
   it('neither accuses nor passes a read of 0 that is not `present`', () => {
