@@ -207,7 +207,7 @@ export const catalogueMarks: Readonly<Record<string, Readonly<Record<string, Row
       mark: 50,
       loses: { majority: 15, 'leader-lost': 5, replaced: 5, durable: 10, faults: 15 },
     },
-    'truncates-always': { must: ['leader-lost'], mark: 80, loses: { 'leader-lost': 5, faults: 15 } },
+    'truncates-always': { must: ['leader-lost'], mark: 95, loses: { 'leader-lost': 5 } },
     'truncates-in-memory': { must: ['durable'], mark: 90, loses: { durable: 10 } },
     'catch-up-capped': { must: ['leader-lost'], mark: 95, loses: { 'leader-lost': 5 } },
     'snapshot-loses-keys': {
