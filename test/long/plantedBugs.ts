@@ -11,6 +11,7 @@
  * - lagging: a lagging node returns as the leader dies
  * - late-acknowledgements: a paused leader resumes, deposed, and receives old acknowledgements
  * - longer-log: an isolated leader has a longer log than its successor, which dies
+ * - one-remembers: all nodes but one restart. That one is paused, so it cannot tell them which sequence numbers they have used
  * - overtaken: reordered messages arrive after the leader dies
  * - promise-forgotten: a new leader is partitioned before its first message, then all nodes restart
  * - slow-cut-drop, slow-then-cut: messages in flight are dropped, or delayed, as the leader is partitioned
@@ -197,7 +198,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
     'context-ignored': found('--set sessions=roaming --workload session --faults slow --fault-interval 1'),
     'lamport-not-advanced-on-receive': found('--workload session --faults slow --fault-interval 1'),
     'applied-vector-not-journaled': found(
-      '--workload session --rate 100 --set keptWrites=1 --set syncInterval=3000 --faults restart-all --fault-interval 0.7',
+      '--workload session --nodes 7 --concurrency 7 --rate 30 --set keptWrites=12 --schedule test/long/schedules/one-remembers.json',
     ),
     'gap-skipped': found('--set syncInterval=100 --workload session --faults slow,flaky --fault-interval 1'),
     'last-arrival-wins': found('--workload session --faults slow --fault-interval 1'),
