@@ -17,6 +17,8 @@ export interface SimCase {
   readonly aims: SimAims;
   /** A violation does not end the benchmark. */
   readonly mayFail?: true;
+  /** Only the CPU time of processes that `sim` waits for is measured, and a Python program's fork server outlives it. */
+  readonly mayHideCpuTime?: true;
 }
 
 export const referenceCase = {
@@ -48,5 +50,5 @@ export const nativeCases = {
 
 /** The user's own program. */
 export function programCase(flags: readonly string[]): SimCase {
-  return { flags, seeds: referenceCase.seeds, aims: { speedUpAim: 35 }, mayFail: true };
+  return { flags, seeds: referenceCase.seeds, aims: { speedUpAim: 35 }, mayFail: true, mayHideCpuTime: true };
 }

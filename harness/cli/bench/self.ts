@@ -215,9 +215,6 @@ export function benchPorcupineCommand(): Command {
 }
 
 export function benchSimCommand(): Command {
-  const describe = ({ seedsPerMinute, cpuMsPerSeed, operationsPerSeed }: SimBenchSummary): string =>
-    `${Math.round(seedsPerMinute)} seeds per minute; ${cpuMsPerSeed.toFixed(1)} ms of CPU time and ${Math.round(operationsPerSeed)} operations per seed`;
-  const onRound = (round: SimBenchSummary): void => progress(describe(round));
   return selfCommand(
     'sim',
     'measure how many seeds the simulator runs and checks per minute on one core, or how soon it finds planted bugs',
@@ -266,11 +263,12 @@ export function benchSimCommand(): Command {
       const { json, seeds = timed.seeds, rounds } = given;
       const { benchSim } = await import('../../selfbench/sim.ts');
       const commands = { sim: ownCommand('sim'), jepsen: ownCommand('jepsen') };
+      const onRound = (round: SimBenchSummary): void => progress(simSpeedLine(round, timed));
       const summary = await interruptibly((signal) =>
         benchSim({ ...commands, timed, seeds, rounds, signal, onRound }),
       );
       print(json, summary, [
-        describe(summary),
+        simSpeedLine(summary, timed),
         `median of ${plural(rounds, 'repetition')} of ${summary.seeds} seeds; ${comparedWithTarget(summary)}`,
       ]);
     });
@@ -287,6 +285,12 @@ function simCaseOf({ library, native }: SimFlags, flags: readonly string[]): Sim
   if (flags.length === 0) return example ?? referenceCase;
   if (example === undefined) return programCase(flags);
   throw new UsageError(`--${library ? 'library' : 'native'} times its own example: omit ${flags.join(' ')}`);
+}
+
+export function simSpeedLine(summary: SimBenchSummary, { mayHideCpuTime }: SimCase): string {
+  const { seedsPerMinute, cpuMsPerSeed, operationsPerSeed } = summary;
+  const cpuTime = mayHideCpuTime ? '' : `${cpuMsPerSeed.toFixed(1)} ms of CPU time and `;
+  return `${Math.round(seedsPerMinute)} seeds per minute; ${cpuTime}${Math.round(operationsPerSeed)} operations per seed`;
 }
 
 export function comparedWithTarget(summary: SimBenchSummary): string {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { benchSim, summaryOf } from '../../../harness/selfbench/sim.ts';
-import { nativeCases } from '../../../harness/selfbench/simCases.ts';
-import { comparedWithTarget } from '../../../harness/cli/bench/self.ts';
+import { nativeCases, programCase } from '../../../harness/selfbench/simCases.ts';
+import { comparedWithTarget, simSpeedLine } from '../../../harness/cli/bench/self.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 
 describe('bench:sim', () => {
@@ -25,6 +25,16 @@ describe('bench:sim', () => {
       onRound: () => undefined,
     });
     assert.deepEqual([seeds, operationsPerSeed], [4, 30]);
+  });
+
+  it("prints no CPU time for a user's program, whose processes may not be counted", () => {
+    const summary = summaryOf(2, [{ wallMs: 3000, cpuMs: 600, operations: 120 }]);
+    const own = programCase(['--submission', 'store']);
+    assert.equal(simSpeedLine(summary, own), '40 seeds per minute; 60 operations per seed');
+    assert.equal(
+      simSpeedLine(summary, nativeCases.go),
+      '40 seeds per minute; 300.0 ms of CPU time and 60 operations per seed',
+    );
   });
 
   it('compares a program with its real runs, and a server with real time', () => {
