@@ -30,6 +30,8 @@ jobs:
         env:
           ORDEAL_SITE_PATH: ${{ steps.pages.outputs.base_path }}
       - uses: actions/upload-pages-artifact@v5
+        with:
+          path: .ci/site/dist
 
   # A separate job, so that no dependency runs with permission to publish.
   deploy:

@@ -1,4 +1,4 @@
-/** `npm run site` writes the manual and the playground to `_site`, and fails if a link there is dead. */
+/** `npm run site` writes the manual and the playground to `.ci/site/dist`, and fails if a link there is dead. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { $ } from '../../harness/build/shell.ts';
@@ -8,7 +8,7 @@ import { redirectPages } from './redirects.ts';
 
 const generator = '.ci/site';
 const pages = join(generator, 'pages');
-const site = '_site';
+const site = join(generator, 'dist');
 const base = `${process.env['ORDEAL_SITE_PATH'] ?? ''}/`;
 
 function writeFiles(folder: string, files: ReadonlyMap<string, string | Buffer>): void {

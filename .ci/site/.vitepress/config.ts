@@ -51,7 +51,7 @@ export default {
   description: 'Consistency tests and benchmarks for distributed systems',
   base,
   srcDir: 'pages',
-  outDir: '../../_site',
+  outDir: 'dist',
   head: [
     ['link', { rel: 'icon', href: 'data:,' }],
     ['script', {}, forwardPlaygroundLinks],
