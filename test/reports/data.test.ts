@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Op } from '../../harness/contract/event.ts';
 import { anomaliesOf } from '../../reports/data/anomalies.ts';
 import { bandsOf } from '../../reports/data/bands.ts';
@@ -102,8 +102,8 @@ describe('windows', () => {
 });
 
 describe('lanes', () => {
-  it('keep the order of all events, so that bars overlap exactly when operations did', () => {
-    fc.assert(
+  it('keep the order of all events, so that bars overlap exactly when operations did', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: view.operations.length - 20 }), (from) => {
         const operations = view.operations.slice(from, from + 14);
         const { bars } = layOut(operations, { widthMin: 900, barWidthMin: 18, labelWidth: () => 100 });

@@ -1,7 +1,7 @@
 /** The parts of the history explorer that need no browser, and the reports of histories that are not runs. */
 import assert from 'node:assert/strict';
 import { inflateSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { operationsOf } from '../../harness/contract/event.ts';
 import { check, CheckError, defineSpec, renderReport, type OperationInput } from '../../harness/index.ts';
 import { createPrng } from '../../harness/base/prng.ts';
@@ -82,11 +82,11 @@ describe('the history in a page', () => {
 });
 
 describe('the layout of the explorer', () => {
-  it('keeps overlaps, gives each label room and each client one lane, and puts steps inside their operations', () => {
+  it('keeps overlaps, gives each label room and each client one lane, and puts steps inside their operations', async () => {
     const [behaviour] = behaviours;
     assert.ok(behaviour);
     const shape = { operations: 25, processes: 4, keys: 2, crashOneIn: 5, failOneIn: 8 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(1_000), { minLength: 400, maxLength: 400 }), (tape) => {
         const history = correctHistory(behaviour, drawFrom(tape), shape);
         const { rows, timesNs } = modelIn(renderReport(check(history, { spec: behaviour.spec })));

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { documentOf } from '../../reports/page/document.ts';
 import { dark, light, type Theme } from '../../reports/page/palette.ts';
 
 const parameters = { seed: 20260101, numRuns: 200 };
 
 describe('a document', () => {
-  it('allows its style by SHA-256 hash, and embeds its data as base64', () => {
-    fc.assert(
+  it('allows its style by SHA-256 hash, and embeds its data as base64', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 400 }), (text) => {
         const hash = createHash('sha256').update(text).digest('base64');
         assert(documentOf({ title: '', body: '', style: text }).includes(`style-src 'sha256-${hash}'`));
       }),
       parameters,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         const html = documentOf({
           title: '',

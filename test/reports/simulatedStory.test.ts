@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../../harness/base/json.ts';
 import { timedCampaignOf } from '../timedCampaign.ts';
 import { writeRunFolder } from '../../harness/campaign/failureFolder.ts';
@@ -18,7 +18,7 @@ function delivery(from: string, to: string, sentNs: number, timeNs: number, cont
 }
 
 describe('the causal past', () => {
-  it('contains exactly what is reachable by following messages backwards', () => {
+  it('contains exactly what is reachable by following messages backwards', async () => {
     const node = fc.constantFrom('n1', 'n2', 'n3', 'n4');
     const any = fc
       .tuple(node, node, fc.nat(20), fc.integer({ min: 1, max: 8 }), fc.boolean())
@@ -26,7 +26,7 @@ describe('the causal past', () => {
         ...delivery(from, to, sentNs, sentNs + tookNs),
         hasArrived,
       }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(any, { maxLength: 14 }), fc.nat(28), (all, endNs) => {
         const expected = new Map<string, number>();
         const visit = (at: string, timeNs: number): void => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Op } from '../../harness/contract/event.ts';
 import { describeOperation, labelOf } from '../../reports/data/describe.ts';
 import { duration, percent, words } from '../../reports/data/format.ts';
@@ -22,17 +22,17 @@ describe('visible text', () => {
     assert.equal(headline('submission.json:\n  has no run\n  has no name'), 'submission.json: has no run');
   });
 
-  it('keeps newlines and tabs for a terminal, and escapes other invisible characters', () => {
+  it('keeps newlines and tabs for a terminal, and escapes other invisible characters', async () => {
     const text = 'a\tb\r\nc\u001b[2J\u009b31m\u202e\r\u007f';
     assert.equal(legible(text), 'a\tb\nc\\u{1b}[2J\\u{9b}31m\\u{202e}\\u{d}\\u{7f}');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (any) => !unseen.test(legible(any).replace(/[\n\t]/g, ''))),
       parameters,
     );
   });
 
-  it('has only visible characters, for any input', () => {
-    fc.assert(
+  it('has only visible characters, for any input', async () => {
+    await fc.assert(
       fc.property(
         fc.uint16Array({ maxLength: 60 }).map((units) => String.fromCharCode(...units)),
         fc.integer({ min: 1, max: 60 }),

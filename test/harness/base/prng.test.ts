@@ -1,6 +1,6 @@
 /** Seeded randomness is reproducible, and streams are independent. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { nodeId } from '../../../harness/base/ids.ts';
 import { corePrng, createPrng, type Prng } from '../../../harness/base/prng.ts';
@@ -22,8 +22,8 @@ describe('the PRNG', () => {
     );
   });
 
-  it('matches Alea', () => {
-    fc.assert(
+  it('matches Alea', async () => {
+    await fc.assert(
       fc.property(fc.string(), (seed) => {
         const alea = seedrandom.alea(seed);
         assert.deepEqual(
@@ -35,8 +35,8 @@ describe('the PRNG', () => {
     );
   });
 
-  it('forks are unaffected by the use of other streams', () => {
-    fc.assert(
+  it('forks are unaffected by the use of other streams', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.string(), fc.nat(20), fc.nat(20), (seed, name, before, sibling) => {
         const untouched = draws(createPrng(seed).fork(name));
         const parent = createPrng(seed);

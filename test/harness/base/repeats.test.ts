@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { foldRepeats } from '../../../harness/base/repeats.ts';
 
 describe('foldRepeats', () => {
-  it('loses nothing', () => {
+  it('loses nothing', async () => {
     const unfolds = fc.property(fc.array(fc.constantFrom('a', 'b', 'c'), { size: 'medium' }), (letters) => {
       const blocks = foldRepeats(letters, String).map(({ items, times }) => items.join('').repeat(times));
       assert.equal(blocks.join(''), letters.join(''));
     });
-    fc.assert(unfolds, { seed: 1 });
+    await fc.assert(unfolds, { seed: 1 });
   });
 
   it('keeps the last occurrence of the longest repetition', () => {

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Semaphore } from '../../../harness/base/semaphore.ts';
 
 describe('a semaphore', () => {
   it('admits work in order and within its size, whether the work fails or not', () => {
     const job = fc.record({ units: fc.integer({ min: 1, max: 4 }), turns: fc.nat(3), fails: fc.boolean() });
-    const property = fc.asyncProperty(fc.array(job), async (jobs) => {
+    const property = fc.property(fc.array(job), async (jobs) => {
       const size = 3;
       const semaphore = new Semaphore(size);
       const started: number[] = [];

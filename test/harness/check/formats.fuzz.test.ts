@@ -1,6 +1,6 @@
 /** Whatever the format of a history, `check` never gives the opposite verdict from the one for its plain events. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkFile } from '../../../harness/check/checkFile.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';

@@ -4,7 +4,7 @@
  * `ORDEAL_FUZZ_SCALE` multiplies each property's default, and `ORDEAL_FUZZ_SEED` changes the seed. A failure is
  * shrunk, and prints the seed and path that reproduce it.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const seedDefault = 20_241_109;
 
@@ -15,11 +15,15 @@ export function agreesOn<T>(
   property: (value: T) => void,
   runsByDefault = 1_000,
 ): void {
-  it(title, function () {
+  it(title, async function () {
     const scale = Number(process.env['ORDEAL_FUZZ_SCALE'] ?? 1);
     const numRuns = Number(process.env['ORDEAL_FUZZ_RUNS'] ?? scale * runsByDefault);
     const seed = Number(process.env['ORDEAL_FUZZ_SEED'] ?? seedDefault);
     this.timeout(180_000 + numRuns * 50);
-    fc.assert(fc.property(arbitrary, property), { seed, numRuns });
+    // fast-check also passes a context, which must not land in an optional parameter.
+    await fc.assert(
+      fc.property(arbitrary, (value) => property(value)),
+      { seed, numRuns },
+    );
   });
 }

@@ -1,6 +1,6 @@
 /** A bank whose accounts are never opened is valid if it is valid for some initial balances. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unlimited } from '../../../harness/checkers/budget.ts';
 import { checkerOf } from '../../../harness/verdict/levels.ts';
 import { History } from '../../../harness/history/columns/history.ts';

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { clipped, unstyled, widthOf, wrapped } from '../../../harness/cli/wrap.ts';
 import { findProgram } from '../../../harness/runtime/netns/systemPath.ts';
 import { shellCommand } from '../../../harness/text/shellQuote.ts';
@@ -20,7 +20,7 @@ describe('wrapped text', () => {
     assert.equal(clipped('日本語の名前', 6), '日本…');
   });
 
-  it('has commands that a shell reads as before', () => {
+  it('has commands that a shell reads as before', async () => {
     const word = fc.string({ unit: fc.constantFrom(...'ab -\'"\\$:'.split('')), maxLength: 12 });
     const pasted = fc.property(fc.array(word, { minLength: 8, maxLength: 20 }), (args) => {
       const command = wrapped(`repeat  ordeal ${shellCommand(args)}`, 40).slice('repeat'.length);
@@ -29,7 +29,7 @@ describe('wrapped text', () => {
       });
       assert.deepEqual(printed.split('\n').slice(0, -1), args);
     });
-    fc.assert(pasted, { seed: 1, numRuns: 40 });
+    await fc.assert(pasted, { seed: 1, numRuns: 40 });
   });
 
   it('keeps the comment of a command a comment', () => {

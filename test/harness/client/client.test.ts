@@ -1,6 +1,6 @@
 /** The client: attempts, retries and redirects, and the completions that it records for them. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ClientOperation, ClientResult } from '../../../harness/client/client.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { nodeId } from '../../../harness/base/ids.ts';
@@ -218,7 +218,7 @@ describe('a client', () => {
     assert.equal(bench.client.onTimer(1505e6)?.type, 'fail');
   });
 
-  it('is sound: fail means that no attempt took or will take effect, and ok that one did', () => {
+  it('is sound: fail means that no attempt took or will take effect, and ok that one did', async () => {
     const fate = fc.constantFrom<AttemptCase>(
       'answered',
       'lost',
@@ -234,7 +234,7 @@ describe('a client', () => {
       deduplicates: fc.boolean(),
       twice: fc.constantFrom(-1, 0, 1, 2),
     });
-    fc.assert(fc.property(plan, isSound), { seed: 1, numRuns: 3000 });
+    await fc.assert(fc.property(plan, isSound), { seed: 1, numRuns: 3000 });
   });
 
   describe('deliberate duplicates of writes', () => {

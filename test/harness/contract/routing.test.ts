@@ -1,6 +1,6 @@
 /** Routing of client requests, the same for real hosts and the simulator. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { routeOf } from '../../../harness/contract/routing.ts';
 import type { Route } from '../../../nodes/kernel/model.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
@@ -35,8 +35,8 @@ describe('routeOf', () => {
     });
   });
 
-  it('decodes any percent-encoded key in a path', () => {
-    fc.assert(
+  it('decodes any percent-encoded key in a path', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1, unit: 'grapheme' }), (key) => {
         assert.deepEqual(routed('GET', `/get/${encodeURIComponent(key)}`), {
           path: '/get/:key',

@@ -1,6 +1,6 @@
 /** The cluster state that faults require, and the transitions that reach it. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   healthy,
   hitsLeader,
@@ -46,8 +46,8 @@ const arbitraryEffect: fc.Arbitrary<FaultEffect> = fc
   .map((effect) => ({ ...effect, links: effect.links.filter(({ from, to }) => from !== to), resolved: {} }));
 
 describe('the desired state of a cluster', () => {
-  it('is the union of all effects, in any order', () => {
-    fc.assert(
+  it('is the union of all effects, in any order', async () => {
+    await fc.assert(
       fc.property(fc.array(arbitraryEffect, { maxLength: 4 }), (effects) => {
         const state = unionOf(effects);
         const again = unionOf(effects.toReversed());
@@ -86,8 +86,8 @@ describe('the desired state of a cluster', () => {
     });
   });
 
-  it('is reached from any state in a few batches, none of which touches a node or a link twice', () => {
-    fc.assert(
+  it('is reached from any state in a few batches, none of which touches a node or a link twice', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(arbitraryEffect, { maxLength: 3 }), { maxLength: 8 }), (changes) => {
         const cluster = new ToyCluster();
         let state = healthy;

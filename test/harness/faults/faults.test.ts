@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unionOf } from '../../../harness/faults/clusterState.ts';
 import { drifted, nextDriftMs } from '../../../harness/faults/clock.ts';
 import { customFault } from '../../../harness/faults/custom.ts';
@@ -50,14 +50,14 @@ describe('a fault in a hand-written schedule', () => {
 });
 
 describe('every fault', () => {
-  it('generates plain JSON from the seed alone, and its effect depends only on entry and view', () => {
+  it('generates plain JSON from the seed alone, and its effect depends only on entry and view', async () => {
     const cases = fc.record({
       name: fc.constantFrom(...faults.map((known) => known.name)),
       seed: fc.integer(),
       size: fc.integer({ min: 1, max: 7 }),
       aim: fc.option(fc.constant('leader' as const), { nil: undefined }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ name, seed, size, aim }) => {
         const view = cluster(size);
         const draw = (): ScheduleEntry['params'] =>

@@ -1,6 +1,6 @@
 /** The nemesis turns a fault schedule into actions and events, in the scheduled order and at the scheduled times. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { healthy, unionOf } from '../../../harness/faults/clusterState.ts';
 import { drifted } from '../../../harness/faults/clock.ts';
 import type { FaultEffect } from '../../../harness/faults/fault.ts';
@@ -13,7 +13,7 @@ import { entry, n1, n2, n3, nodes, settle, ToyCluster } from './toyCluster.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 
 describe('the nemesis', () => {
-  it('keeps the cluster in the state that the active entries require, and restores it on heal', () => {
+  it('keeps the cluster in the state that the active entries require, and restores it on heal', async () => {
     const schedules = fc.record({
       seed: fc.integer({ min: 1, max: 1000 }),
       names: fc.subarray(
@@ -24,7 +24,7 @@ describe('the nemesis', () => {
       healAtMs: fc.integer({ min: 0, max: 25_000 }),
       exitAtMs: fc.integer({ min: 0, max: 40_000 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(schedules, ({ seed, names, leaders, healAtMs, exitAtMs }) => {
         const schedule = generateSchedule(createPrng(seed), {
           nodes,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { faults, faultsDefault } from '../../../harness/faults/index.ts';
 import {
   generateSchedule,
@@ -30,7 +30,7 @@ describe('a schedule', () => {
     assert.notDeepEqual(generateSchedule(createPrng(43), defaults), schedule);
   });
 
-  it('stays within the faulty phase, in order, about one mean interval apart', () => {
+  it('stays within the faulty phase, in order, about one mean interval apart', async () => {
     const options = fc.record({
       seed: fc.integer(),
       faults: fc.subarray(
@@ -40,7 +40,7 @@ describe('a schedule', () => {
       faultIntervalSeconds: fc.constantFrom(0.5, 1, 5, 20),
       timeLimitSeconds: fc.constantFrom(1, 2, 8, 15, 60, 600),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(options, ({ seed, ...rest }) => {
         const { startMs, endMs } = faultyPhase(rest.timeLimitSeconds);
         const schedule = generateSchedule(createPrng(seed), { nodes, ...rest });

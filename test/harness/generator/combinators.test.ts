@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { concat, exhausted, limit, untilOk } from '../../../harness/generator/index.ts';
 import { always, contextOf, event, never, numbered, rest, summaryOf } from './context.ts';
 import { simulateGenerator } from './simulate.ts';
@@ -26,8 +26,8 @@ describe('concat', () => {
 });
 
 describe('limit', () => {
-  it('passes exactly the first n operations', () => {
-    fc.assert(
+  it('passes exactly the first n operations', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 50 }), fc.integer({ min: 1, max: 8 }), (count, concurrency) => {
         const { invocations, end } = simulateGenerator(limit(count, always('a')), { concurrency });
         assert.equal(invocations.length, count);

@@ -1,6 +1,6 @@
 /** Properties that hold for every composition of combinators. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Generator, GeneratorContext } from '../../../harness/generator/generator.ts';
 import {
   concat,
@@ -72,8 +72,10 @@ function simulate(generator: Generator, seed: number, concurrency: number): Simu
 }
 
 /** Any stack, any seed, any number of threads. */
-function holds(property: (generator: Generator, seed: number, concurrency: number) => void): void {
-  fc.assert(fc.property(stack, fc.nat(1000), fc.integer({ min: 1, max: 6 }), property), {
+async function holds(
+  property: (generator: Generator, seed: number, concurrency: number) => void,
+): Promise<void> {
+  await fc.assert(fc.property(stack, fc.nat(1000), fc.integer({ min: 1, max: 6 }), property), {
     seed: 7,
     numRuns: 300,
   });
@@ -101,16 +103,16 @@ function summaryOf(step: ReturnType<Generator['next']>): unknown {
 }
 
 describe('every stack of generators', () => {
-  it('produces the same history for the same seed', () => {
-    holds((generator, seed, concurrency) => {
+  it('produces the same history for the same seed', async () => {
+    await holds((generator, seed, concurrency) => {
       const first = simulate(generator, seed, concurrency);
       const second = simulate(generator, seed, concurrency);
       assert.deepEqual(second.history, first.history);
     });
   });
 
-  it('uses a process for one operation at a time, and none after its info', () => {
-    holds((generator, seed, concurrency) => {
+  it('uses a process for one operation at a time, and none after its info', async () => {
+    await holds((generator, seed, concurrency) => {
       const { history, dispatches } = simulate(generator, seed, concurrency);
       const operations = operationsOf(history);
       assert.equal(operations.length, dispatches.length);
@@ -122,8 +124,8 @@ describe('every stack of generators', () => {
     });
   });
 
-  it('respects operation and time limits, and terminates', () => {
-    holds((generator, seed, concurrency) => {
+  it('respects operation and time limits, and terminates', async () => {
+    await holds((generator, seed, concurrency) => {
       const { dispatches, invocations, end } = simulate(generator, seed, concurrency);
       assert.equal(end, 'done');
       assert.ok(dispatches.length <= operationsMax);
@@ -131,8 +133,8 @@ describe('every stack of generators', () => {
     });
   });
 
-  it('is immutable: calling next twice gives the same step', () => {
-    holds((generator, seed, concurrency) => {
+  it('is immutable: calling next twice gives the same step', async () => {
+    await holds((generator, seed, concurrency) => {
       simulate(calledTwice(generator), seed, concurrency);
     });
   });

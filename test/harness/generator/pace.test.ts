@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { delay, limit, stagger } from '../../../harness/generator/index.ts';
 import { catchUpMs } from '../../../harness/generator/pace.ts';
 import { always, contextOf, rest, summaryOf } from './context.ts';
@@ -9,8 +9,8 @@ const startsMs = (invocations: readonly { timeNs: number }[]): number[] =>
   invocations.map(({ timeNs }) => timeNs / 1e6);
 
 describe('stagger', () => {
-  it('keeps its mean interval, with intervals between 0 and twice the mean', () => {
-    fc.assert(
+  it('keeps its mean interval, with intervals between 0 and twice the mean', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 1, max: 20 }), (seed, meanMs) => {
         const generator = stagger(meanMs, limit(1000, always('a')));
         const { invocations } = simulateGenerator(generator, {

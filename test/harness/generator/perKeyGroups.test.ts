@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   delay,
   fromFunction,
@@ -43,8 +43,8 @@ describe('perKeyGroups', () => {
     assert.deepEqual([keyAfter(other), keyAfter(own)], ['k0', 'k1']);
   });
 
-  it('assigns each key to exactly one group of threads', () => {
-    fc.assert(
+  it('assigns each key to exactly one group of threads', async () => {
+    await fc.assert(
       fc.property(
         fc.integer(),
         fc.integer({ min: 1, max: 6 }),

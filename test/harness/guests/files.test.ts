@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { VirtualFile } from '../../../harness/guests/files.ts';
 import { cutPower } from '../../../harness/guests/powerCut.ts';
 
@@ -14,8 +14,8 @@ const step = fc.oneof(
 );
 
 describe('a virtual file', () => {
-  it('behaves like a list of bytes that is copied at every sync, and whose copy a truncation cuts too', () => {
-    fc.assert(
+  it('behaves like a list of bytes that is copied at every sync, and whose copy a truncation cuts too', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
         const file = new VirtualFile();
         let [content, durable]: number[][] = [[], []];

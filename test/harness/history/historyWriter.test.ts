@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { HarnessError, UsageError } from '../../../harness/contract/exit.ts';
 import { readJsonl } from '../../../harness/history/formats/jsonl.ts';
 import type { Op } from '../../../harness/contract/event.ts';
@@ -135,10 +135,10 @@ describe('the history file', () => {
     );
   });
 
-  it('can be truncated anywhere; only a torn last line is dropped, with a warning', () => {
+  it('can be truncated anywhere; only a torn last line is dropped, with a warning', async () => {
     const history = someHistory(20);
     const text = Buffer.from(linesOf(history));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(text.length), (length) => {
         writeFileSync(file, text);
         truncateSync(file, length);

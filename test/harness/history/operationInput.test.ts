@@ -1,6 +1,6 @@
 /** Porcupine's style of history and spec: operations with call and return times, and a partition hook. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { historyOf } from '../../../harness/history/eventInput.ts';
 import {
   check,
@@ -60,9 +60,9 @@ describe('operations with call and return times', () => {
     assert.equal(check(anonymous, { spec: 'register', guarantee: 'sequential' }).valid, 'unknown');
   });
 
-  it('of different clients are ordered exactly when one returns before the other is called', () => {
+  it('of different clients are ordered exactly when one returns before the other is called', async () => {
     const intervals = fc.array(fc.tuple(fc.nat(2), fc.nat(6), fc.nat(2)), { minLength: 1, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(intervals, (all) => {
         const given = all.map(([process, call, length], input) => ({
           ...write(call, call + length, process),

@@ -1,7 +1,7 @@
 /** Recomputes the figures of runs with drawn settings from the files in their folders, with none of Ordeal's code. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { commonestErrors } from '../../../harness/checkers/operationKinds.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
@@ -38,6 +38,8 @@ const drawn = (perSystem: number) =>
     fc.record({ seed: fc.nat(1e6), nodes: fc.constantFrom(3, 5), rate: fc.constantFrom(3, 20, 60) }),
     { seed: 1, numRuns: systems.length * perSystem },
   );
+// A suite cannot wait while it declares its tests.
+const draws = { shallow: await drawn(1), deep: await drawn(20) };
 
 function storedRun(settings: RunSettings, out: string) {
   const { config, history, plan, recorded } = play(settings, undefined, true);
@@ -63,6 +65,8 @@ function operationsIn(events: Events) {
       const end = events.slice(index + 1).find((one) => one.process === process);
       const isRefused =
         end?.refusal !== undefined ||
+        // A cas from null is not marked as a refusal until one has succeeded.
+        (end?.type === 'fail' && f === 'cas' && /^409 .* did not match$/.test(end.error)) ||
         (end?.type === 'fail' && f === 'add' && /^409|decremented$/.test(end.error));
       const outcome = isRefused ? 'refused' : (end?.type ?? 'info');
       const isServed = outcome === 'ok' || outcome === 'refused';
@@ -194,7 +198,7 @@ describeDeeper('the figures of a run folder', (isDeep) => {
     }
   }
 
-  for (const [at, draw] of drawn(isDeep ? 20 : 1).entries()) {
+  for (const [at, draw] of (isDeep ? draws.deep : draws.shallow).entries()) {
     const settings = { timeLimit: 7, ...draw, ...systems[at % systems.length] };
     it(`are those of its history, with ${JSON.stringify(settings)}`, () => {
       const run = storedRun(settings, out());

@@ -1,6 +1,6 @@
 /** The laws of the rule from many runs to one verdict. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { withDefaults } from '../../../harness/campaign/campaign.ts';
 import { replaySummary } from '../../../harness/campaign/replay/summary.ts';
 import { mergeShards } from '../../../harness/campaign/shards.ts';
@@ -50,7 +50,7 @@ function merged(parts: readonly (readonly Trial[])[]) {
 }
 
 describe('the verdict of many runs', () => {
-  it('never improves with a worse run', () => {
+  it('never improves with a worse run', async () => {
     const law = fc.property(run, runs, share, (first, others, setAside) => {
       const before = verdictOf([first, ...others], setAside);
       for (const worse of worseThan(first.outcome))
@@ -58,10 +58,10 @@ describe('the verdict of many runs', () => {
       if (before.hasStoppedServing)
         assert(verdictOf([{ ...first, outcome: 'stuck' }, ...others], setAside).hasStoppedServing);
     });
-    fc.assert(law, settings);
+    await fc.assert(law, settings);
   });
 
-  it('depends on neither order nor shards', () => {
+  it('depends on neither order nor shards', async () => {
     const orders = runs.chain((all) =>
       fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })),
     );
@@ -71,10 +71,10 @@ describe('the verdict of many runs', () => {
       const { valid, gaps } = merged([trials.slice(cut), trials.slice(0, cut)]);
       assert.deepEqual([valid, gaps], [verdictOf(all).valid, verdictOf(all).gaps]);
     });
-    fc.assert(law, settings);
+    await fc.assert(law, settings);
   });
 
-  it('passes only with half of the runs checked, one of them under a requested fault', () => {
+  it('passes only with half of the runs checked, one of them under a requested fault', async () => {
     let passes = 0;
     const law = fc.property(runs, share, (all, setAside) => {
       const { valid, hasStoppedServing } = verdictOf(all, setAside);
@@ -90,7 +90,7 @@ describe('the verdict of many runs', () => {
         assert(checked.some(({ faults }) => faults!.injected.length > 0));
       if (setAside === 0) assert(all.every((one) => ['passed', 'vacuous', 'unserved'].includes(one.outcome)));
     });
-    fc.assert(law, settings);
+    await fc.assert(law, settings);
     assert(passes > 50, `only ${passes} draws passed`);
   });
 
@@ -127,11 +127,11 @@ describe('the verdict of a replay', () => {
   for (const [title, outcomes, valid] of rows)
     it(`is ${valid} if ${title}`, () => assert.equal(replayOf(outcomes).valid, valid));
 
-  it('never improves with a run that no longer passes', () => {
+  it('never improves with a run that no longer passes', async () => {
     const four = fc.array(outcome, { minLength: 4, maxLength: 4 });
     const law = fc.property(four, fc.nat(3), fc.boolean(), (all, at, hasFinalReads) => {
       assert(rankOf(replayOf(all, hasFinalReads)) >= rankOf(replayOf(all.with(at, 'passed'), hasFinalReads)));
     });
-    fc.assert(law, settings);
+    await fc.assert(law, settings);
   });
 });

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Timers } from '../../../harness/run/timers.ts';
 import { byText } from '../../../harness/base/byText.ts';
 
 describe('timers', () => {
-  it('fire once, at the time last set, like a naive list of timers', () => {
+  it('fire once, at the time last set, like a naive list of timers', async () => {
     const step = fc.record({
       name: fc.integer({ min: 0, max: 5 }),
       inMs: fc.option(fc.integer({ min: 0, max: 20 })),
       passMs: fc.integer({ min: 0, max: 6 }),
       isForgotten: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const timers = new Timers<number>();
         const plain = new Map<number, number>();

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createPrng } from '../../../harness/base/prng.ts';
 import { SimDisk } from '../../../harness/simulator/disk.ts';
 import { byText } from '../../../harness/base/byText.ts';
@@ -15,8 +15,8 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
 );
 
 describe('the simulated disk', () => {
-  it('recovers a journal at least as new as the last completed sync, never a mixture', () => {
-    fc.assert(
+  it('recovers a journal at least as new as the last completed sync, never a mixture', async () => {
+    await fc.assert(
       fc.property(fc.array(acts, { maxLength: 60 }), fc.nat(), (script, seed) => {
         const prng = createPrng(seed);
         const disk = new SimDisk();

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Scheduler } from '../../../harness/simulator/scheduler.ts';
 
 describe('the scheduler', () => {
-  it('runs events in time order, and breaks ties by insertion order', () => {
-    fc.assert(
+  it('runs events in time order, and breaks ties by insertion order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(20), { maxLength: 200 }), (times) => {
         const scheduler = new Scheduler();
         const taken: { atUs: number; number: number }[] = [];

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { specNamed } from '../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';
 import type { Json } from '../../../harness/base/json.ts';
@@ -281,11 +281,11 @@ describe('the specs of banks, inventories, bounded counters, tokens, ids and lea
     assert(!allows('leader', [told('n1', 1), told('n2', 2), told('n2', 1)]));
   });
 
-  it('apply the same state change when the output is unknown', () => {
+  it('apply the same state change when the output is unknown', async () => {
     for (const name of ['bank', 'inventory', 'bounded-counter']) {
       const menu = menuOf(name);
       const { spec } = menu;
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(fc.nat(0xffff), { minLength: 40, maxLength: 40 }), (tape) => {
           const draw = drawFrom(tape);
           let state = spec.init();

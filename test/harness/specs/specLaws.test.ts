@@ -1,6 +1,6 @@
 /** The laws of sequential specs on which the search relies, for every spec. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nameOfValue } from '../../../harness/specs/describe.ts';
 import type { Output, SequentialSpec } from '../../../harness/specs/spec.ts';
 import type { Json } from '../../../harness/base/json.ts';
@@ -33,9 +33,9 @@ describe('every sequential spec', () => {
     check: (spec: SequentialSpec) => Parameters<typeof walk>[2],
     among = behaviours,
   ): void => {
-    it(law, () => {
+    it(law, async () => {
       for (const behaviour of among)
-        fc.assert(
+        await fc.assert(
           fc.property(tapes, (tape) => walk(behaviour, tape, check(behaviour.spec))),
           { seed: 5, numRuns: 200 },
         );
@@ -64,9 +64,9 @@ describe('every sequential spec', () => {
     behaviours.filter(({ tells }) => !tells),
   );
 
-  it('still allows a sequence when some outputs are unknown', () => {
+  it('still allows a sequence when some outputs are unknown', async () => {
     for (const behaviour of behaviours)
-      fc.assert(
+      await fc.assert(
         fc.property(tapes, fc.array(fc.boolean(), { minLength: 8, maxLength: 8 }), (tape, isAnswered) => {
           const { spec } = behaviour;
           let [known, at] = [spec.init(), 0];
@@ -82,9 +82,9 @@ describe('every sequential spec', () => {
       );
   });
 
-  it('has footprints that match its steps, for every state and output', () => {
+  it('has footprints that match its steps, for every state and output', async () => {
     for (const behaviour of behaviours.filter(({ spec }) => spec.footprint !== undefined))
-      fc.assert(
+      await fc.assert(
         fc.property(tapes, (tape) => {
           const { spec } = behaviour;
           const states: unknown[] = [];
@@ -119,9 +119,9 @@ describe('every sequential spec', () => {
     else assert.equal(spec.nameOf(next), 'leaves' in print ? spec.nameOf(print.leaves) : name, what);
   }
 
-  it('gives two values the same name exactly if they are equal', () => {
+  it('gives two values the same name exactly if they are equal', async () => {
     const value = fc.jsonValue({ maxDepth: 2 }) as fc.Arbitrary<Json>;
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, (a, b) => {
         let areEqual = true;
         try {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { specNamed } from '../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';
 import {
@@ -98,9 +98,9 @@ describe('the transactional specs', () => {
     assert.notEqual(rwRegister.step(state, { f: 'txn', value }, { value }), 'inconsistent');
   });
 
-  it('ignore reads and apply writes when the output is unknown', () => {
+  it('ignore reads and apply writes when the output is unknown', async () => {
     const micro = fc.tuple(fc.constantFrom('r', 'append'), fc.constantFrom('x', 'y'), fc.nat({ max: 5 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.array(micro, { maxLength: 4 }), { maxLength: 4 }), (transactions) => {
         let state = listAppend.init();
         for (const micros of transactions) {

@@ -3,7 +3,7 @@
  * version of a write. Their reference specs enumerate all possible effects.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { History } from '../../../harness/history/columns/history.ts';
 import { determinised } from '../../../harness/specs/index.ts';
 import type { Input, Output } from '../../../harness/specs/spec.ts';

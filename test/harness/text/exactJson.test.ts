@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DuplicateName, exactText, parseExactly } from '../../../harness/text/exactJson.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import { agreesOn } from '../checkers/fuzz.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../../../harness/base/json.ts';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import type { Op } from '../../../harness/contract/event.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { checkerOf, implies } from '../../../harness/verdict/levels.ts';
 import { History } from '../../../harness/history/columns/history.ts';

@@ -2,7 +2,7 @@
  * Sub-histories of random invalid histories must be minimal, and rejected for the same reason, also by the oracle.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unlimited } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
 import { checkerOf, objectCheckers } from '../../../harness/verdict/levels.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
 import { budgetUsedUp, memoryUsedUp } from '../../../harness/checkers/conclude.ts';
 import type { Budget, Checker } from '../../../harness/checkers/checker.ts';
@@ -140,8 +140,8 @@ describe('the strongest level that held', () => {
       return new Map([...drawn].map(([level, valid]) => [level, valid === 'unknown' ? valid : truth(level)]));
     });
 
-  it('agrees with running every checker', () => {
-    fc.assert(
+  it('agrees with running every checker', async () => {
+    await fc.assert(
       fc.property(results, (given) => {
         const { held, violated, undecided, strongestHeld } = find(Object.fromEntries(given));
         for (const [level, valid] of given) {

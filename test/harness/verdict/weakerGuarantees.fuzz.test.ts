@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { guarantees, type Guarantee } from '../../../harness/contract/guarantee.ts';

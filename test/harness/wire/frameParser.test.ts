@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   responseParser,
   frameBytesMax,
@@ -27,9 +27,9 @@ const post = (body: string): string =>
 const get = 'GET /k HTTP/1.1\r\nHost: x\r\n\r\n';
 
 describe('the frame parser', () => {
-  it('finds the same messages however the bytes are split', () => {
+  it('finds the same messages however the bytes are split', async () => {
     const message = fc.oneof(fc.constant(get), fc.string({ maxLength: 300, unit: 'grapheme' }).map(post));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(message, { maxLength: 6 }),
         fc.array(fc.nat(), { maxLength: 12 }),
@@ -43,7 +43,7 @@ describe('the frame parser', () => {
     );
   });
 
-  it('never loses, adds or reorders a byte, even in a stream that is not HTTP', () => {
+  it('never loses, adds or reorders a byte, even in a stream that is not HTTP', async () => {
     const piece = fc.oneof(
       fc.constantFrom(
         get,
@@ -54,7 +54,7 @@ describe('the frame parser', () => {
       ),
       fc.string({ maxLength: 40 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(piece),
         fc.array(fc.nat(), { maxLength: 12 }),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { responseBytesMax, ResponseParser, type Parsed } from '../../../harness/wire/responseParser.ts';
 
 /** Feeds bytes in pieces that end at `cuts`. Returns the first result, or null if there is none. */
@@ -22,7 +22,7 @@ const chunked = (pieces: readonly string[]): string =>
   '0\r\nTrailer: x\r\n\r\n';
 
 describe('parsing a response', () => {
-  it('gives the same result however the bytes are split: by length, chunked, after interim responses', () => {
+  it('gives the same result however the bytes are split: by length, chunked, after interim responses', async () => {
     const text = fc.string({ maxLength: 200, unit: 'grapheme' });
     const response = fc.oneof(
       text.map((body) => ({ body, wire: sized(body) })),
@@ -38,7 +38,7 @@ describe('parsing a response', () => {
       'HTTP/1.1 100 Continue\r\n\r\n',
       'HTTP/1.1 103 Early Hints\r\nLink: x\r\n\r\n',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         response,
         interim,

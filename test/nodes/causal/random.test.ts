@@ -4,7 +4,7 @@
  */
 import { covers, counterOf, type Vector } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Write } from '../../../nodes/causal/messages.ts';
 import { isLater } from '../../../nodes/causal/rules.ts';
 import { textOfVector, vectorOf } from '../../../nodes/causal/vector.ts';
@@ -107,8 +107,8 @@ function play(acts: readonly Act[], keptWrites: number): Stepper {
 
 describe('causal nodes under random schedules', () => {
   for (const keptWrites of [1, 1000]) {
-    it(`stay causally closed, hold the latest applied write, and converge (keptWrites=${keptWrites})`, () => {
-      fc.assert(
+    it(`stay causally closed, hold the latest applied write, and converge (keptWrites=${keptWrites})`, async () => {
+      await fc.assert(
         fc.property(fc.array(act, { maxLength: 60, size: 'max' }), (acts) => {
           const cluster = play(acts, keptWrites);
           const [first, ...others] = nodes.map((at) => ({

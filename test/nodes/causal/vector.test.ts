@@ -1,15 +1,15 @@
 /** Vectors form a lattice, and their text form is lossless. */
 import { covers, counterOf, joined, withEntry, type Vector } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { textOfVector, vectorOf, vectorPattern } from '../../../nodes/causal/vector.ts';
 
 const runs = { numRuns: 300, seed: 7 };
 const vector: fc.Arbitrary<Vector> = fc.dictionary(fc.integer({ min: 1, max: 12 }).map(String), fc.nat(4));
 
 describe('causal vectors', () => {
-  it('join to their least upper bound', () => {
-    fc.assert(
+  it('join to their least upper bound', async () => {
+    await fc.assert(
       fc.property(vector, vector, vector, (a, b, c) => {
         const both = joined(a, b);
         assert(covers(both, a) && covers(both, b));
@@ -22,8 +22,8 @@ describe('causal vectors', () => {
     );
   });
 
-  it('cover each other exactly when they are equal', () => {
-    fc.assert(
+  it('cover each other exactly when they are equal', async () => {
+    await fc.assert(
       fc.property(vector, vector, (a, b) => {
         assert.equal(covers(a, b) && covers(b, a), textOfVector(a) === textOfVector(b));
       }),
@@ -31,9 +31,9 @@ describe('causal vectors', () => {
     );
   });
 
-  it('round-trip through text that matches the pattern', () => {
+  it('round-trip through text that matches the pattern', async () => {
     const pattern = new RegExp(vectorPattern);
-    fc.assert(
+    await fc.assert(
       fc.property(vector, (a) => {
         const text = textOfVector(a);
         assert(pattern.test(text), text);

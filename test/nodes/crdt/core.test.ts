@@ -1,6 +1,6 @@
 /** Manually stepped tests of one replica, and of several that sync. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Operation } from '../../../nodes/crdt/dataType.ts';
 import { dataTypes, type State } from '../../../nodes/crdt/dataTypes.ts';
 import { invariants } from '../../../nodes/crdt/invariants.ts';
@@ -185,7 +185,7 @@ describe('decrement rights', () => {
     assert.equal(sales.filter((sale) => cores.outcome(sale) === null).length, 1000);
   });
 
-  it('are never used twice, despite restarts and lost, duplicated or delayed messages', () => {
+  it('are never used twice, despite restarts and lost, duplicated or delayed messages', async () => {
     const node = fc.constantFrom(...all);
     const move = fc.oneof(
       fc.record({ kind: fc.constantFrom('take', 'add'), node, amount: fc.integer({ min: 1, max: 3 }) }),
@@ -219,7 +219,7 @@ describe('decrement rights', () => {
       const [first, ...others] = all.map((one) => cores.read(one, 'counter'));
       for (const other of others) assert.deepEqual(other, first);
     };
-    fc.assert(fc.property(fc.array(move, { maxLength: 60 }), play), { seed: 11, numRuns: 300 });
+    await fc.assert(fc.property(fc.array(move, { maxLength: 60 }), play), { seed: 11, numRuns: 300 });
   });
 });
 

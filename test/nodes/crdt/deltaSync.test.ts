@@ -1,6 +1,6 @@
 /** Scripted and random tests of delta replication: lost deltas are resent, and none is skipped. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type AnyType, dataTypes, type State } from '../../../nodes/crdt/dataTypes.ts';
 import { invariants } from '../../../nodes/crdt/invariants.ts';
 import type { Entries, Message } from '../../../nodes/crdt/messages.ts';
@@ -237,9 +237,9 @@ function playDeltas(type: AnyType, steps: readonly Move[], operations: readonly 
 
 describe('joined deltas', () => {
   for (const type of dataTypes) {
-    it(`equal the full state, despite restarts and lost, delayed or duplicated messages: ${type.name}`, () => {
+    it(`equal the full state, despite restarts and lost, delayed or duplicated messages: ${type.name}`, async () => {
       const operations = fc.array(operationsOf(type), { minLength: 1, maxLength: 12 });
-      fc.assert(
+      await fc.assert(
         fc.property(moves, operations, (steps, some) => playDeltas(type, steps, some)),
         { seed: 5, numRuns: 150 },
       );

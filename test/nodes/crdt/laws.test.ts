@@ -3,7 +3,7 @@
  * type, over reachable states. A broken variant of each type shows that the checks can fail.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type AnyType, dataTypeNamed, dataTypes, type State } from '../../../nodes/crdt/dataTypes.ts';
 import type { Dotted } from '../../../nodes/crdt/dotted.ts';
 import type { LwwState } from '../../../nodes/crdt/lwwRegister.ts';
@@ -78,25 +78,23 @@ const laws: Readonly<Record<string, Law>> = {
   },
 };
 
-function check(type: AnyType, law: Law): void {
-  fc.assert(
+async function check(type: AnyType, law: Law): Promise<void> {
+  await fc.assert(
     fc.property(movesOf(type), (moves) => law(type, play(type, moves))),
     { seed: 7, numRuns: 300, endOnFailure: true },
   );
 }
 
 /** The first violated law, or null. */
-function brokenLaw(type: AnyType): string | null {
-  return (
-    Object.entries(laws).find(([, law]) => {
-      try {
-        check(type, law);
-        return false;
-      } catch {
-        return true;
-      }
-    })?.[0] ?? null
-  );
+async function brokenLaw(type: AnyType): Promise<string | null> {
+  for (const [name, law] of Object.entries(laws)) {
+    try {
+      await check(type, law);
+    } catch {
+      return name;
+    }
+  }
+  return null;
 }
 
 function sums(a: readonly number[], b: readonly number[]): number[] {
@@ -151,11 +149,11 @@ describe('the laws of data types', () => {
       it(`${type.name}: ${name}`, () => check(type, law));
     }
 
-    it(`${type.name}: a broken merge is detected`, () => {
+    it(`${type.name}: a broken merge is detected`, async () => {
       const planted = nonLaws[type.name]?.(type);
       assert(planted !== undefined, `nothing is planted in ${type.name}`);
-      assert.notEqual(brokenLaw({ ...type, ...planted }), null);
-      assert.equal(brokenLaw(dataTypeNamed(type.name)), null);
+      assert.notEqual(await brokenLaw({ ...type, ...planted }), null);
+      assert.equal(await brokenLaw(dataTypeNamed(type.name)), null);
     });
   }
 });

@@ -1,5 +1,5 @@
 /** Generates reachable states of one object: random operations at three replicas that occasionally merge. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Operation } from '../../../nodes/crdt/dataType.ts';
 import type { AnyType, State } from '../../../nodes/crdt/dataTypes.ts';
 import type { Vector } from '../../../nodes/crdt/vector.ts';

@@ -1,6 +1,6 @@
 /** Manually stepped tests of one replica, and of several that sync. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { entriesMax, type Clock } from '../../../nodes/eventual/clock.ts';
 import type {
   Entries,
@@ -271,8 +271,8 @@ describe('digest-based anti-entropy', () => {
     { maxLength: 60 },
   );
 
-  it('converges to the same state as full sync', () => {
-    fc.assert(
+  it('converges to the same state as full sync', async () => {
+    await fc.assert(
       fc.property(acts, (script) => {
         const ends = ['full', 'digest'].map((sync) => {
           const replicas = new Replicas({ sync, resolve: 'siblings' });

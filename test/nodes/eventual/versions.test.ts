@@ -4,7 +4,7 @@
  */
 import { covers, joined, withEntry } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Clock } from '../../../nodes/eventual/clock.ts';
 import {
   clockOf,
@@ -100,9 +100,9 @@ const dotted = (by: string, clock: Clock, value: number | null, since = (clock[b
 });
 
 describe('versions of a key', () => {
-  it('merge to the same result, regardless of order, batching and duplication', () => {
-    fc.assert(
-      fc.property(history, fc.infiniteStream(fc.nat()), (versions, draws) => {
+  it('merge to the same result, regardless of order, batching and duplication', async () => {
+    await fc.assert(
+      fc.property(history, fc.iterator(fc.nat(), { minLength: Infinity }), (versions, draws) => {
         const expected = maximal(versions);
         const draw = (below: number): number => (draws.next().value ?? 0) % below;
         // Distribute the versions over replicas, which sync in random order.
@@ -124,9 +124,9 @@ describe('versions of a key', () => {
     );
   });
 
-  it('have an associative, commutative, idempotent and inflationary merge', () => {
+  it('have an associative, commutative, idempotent and inflationary merge', async () => {
     const pile = fc.tuple(history, fc.array(fc.nat(2), { minLength: 80, maxLength: 80 }));
-    fc.assert(
+    await fc.assert(
       fc.property(pile, ([versions, places]) => {
         const [a = [], b = [], c = []] = [0, 1, 2].map((place) =>
           versions
@@ -147,8 +147,8 @@ describe('versions of a key', () => {
     );
   });
 
-  it('have a total order that extends causality', () => {
-    fc.assert(
+  it('have a total order that extends causality', async () => {
+    await fc.assert(
       fc.property(history, (versions) => {
         for (const one of versions) {
           for (const other of versions) {

@@ -1,6 +1,6 @@
 /** The journal recovers all synced records, whatever happens to the rest. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Journal, journalFile, durableLength, syncedFile } from '../../../nodes/host/journal.ts';
 import { JournalCorrupt } from '../../../nodes/host/journalFormat.ts';
 import { MemoryDisk, PowerFailure } from './memoryDisk.ts';
@@ -56,7 +56,7 @@ describe('the journal', () => {
   it('recovers arbitrary synced records in order', async () => {
     const groups = fc.array(fc.array(fc.jsonValue(), { maxLength: 4 }), { maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(groups, async (written) => {
+      fc.property(groups, async (written) => {
         const disk = await diskWith(...written);
         const normal = JSON.parse(JSON.stringify(written.flat())) as unknown[];
         assert.deepEqual((await open(disk)).recovered, normal);
@@ -269,7 +269,7 @@ describe('a power failure', () => {
 
   it('at any operation leaves a prefix that contains all synced records', async () => {
     await fc.assert(
-      fc.asyncProperty(plan, survival, fc.integer({ min: 1, max: 40 }), async (actions, kept, operation) => {
+      fc.property(plan, survival, fc.integer({ min: 1, max: 40 }), async (actions, kept, operation) => {
         const disk = new MemoryDisk();
         await open(disk);
         disk.failAt(operation);

@@ -1,6 +1,6 @@
 /** Host law 2, as a queue. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { OutputCommit } from '../../../nodes/kernel/outputCommit.ts';
 
 describe('output commit', () => {
@@ -56,9 +56,9 @@ describe('output commit', () => {
     assert.throws(() => commit.startSync(), /only one sync may run at a time/);
   });
 
-  it('releases exactly what law 2 allows, in order, for any sequence of events', () => {
+  it('releases exactly what law 2 allows, in order, for any sequence of events', async () => {
     const events = fc.array(fc.constantFrom('records', 'no records', 'sync'), { maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(events, (course) => {
         const commit = new OutputCommit<number>();
         const released: number[] = [];

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { majority, highestReachedBy } from '../../../nodes/kernel/quorum.ts';
 
 describe('quorums', () => {
@@ -10,8 +10,8 @@ describe('quorums', () => {
     }
   });
 
-  it('the highest value reached by a quorum matches a brute-force count', () => {
-    fc.assert(
+  it('the highest value reached by a quorum matches a brute-force count', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { minLength: 1, maxLength: 9 }), (values) => {
         const quorum = majority(values.length);
         const reached = highestReachedBy(quorum, [...values]);

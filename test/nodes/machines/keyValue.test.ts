@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../../../harness/base/json.ts';
 import { jsonEquals, KeyValueMachine, type Operation } from '../../../nodes/machines/keyValue.ts';
 import type { MicroOperation } from '../../../nodes/machines/machine.ts';
@@ -95,7 +95,7 @@ describe('the key–value machine', () => {
     assert.deepEqual(restored.snapshot(), machine.snapshot());
   });
 
-  it('compares JSON by value, ignoring the order of fields', () => {
+  it('compares JSON by value, ignoring the order of fields', async () => {
     const reversed = (value: Json): Json => {
       if (value === null || typeof value !== 'object') return value;
       if (Array.isArray(value)) return value.map((item) => reversed(item as Json));
@@ -105,7 +105,7 @@ describe('the key–value machine', () => {
           .map(([name, member]) => [name, reversed(member)]),
       );
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (left, right) => {
         assert(jsonEquals(left as Json, reversed(JSON.parse(JSON.stringify(left)) as Json)));
         const isSame = (() => {

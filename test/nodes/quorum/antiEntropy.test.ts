@@ -1,6 +1,6 @@
 /** Merkle trees and anti-entropy, which must give the same result as a full exchange. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fanOut, leafOf, MerkleTree, versionDigest } from '../../../nodes/quorum/merkle.ts';
 import type { Version } from '../../../nodes/quorum/messages.ts';
 import { newest } from '../../../nodes/quorum/timestamps.ts';
@@ -96,8 +96,8 @@ describe('a Merkle tree', () => {
 describe('anti-entropy', () => {
   const options = { antiEntropyInterval: 100, handoff: 'off' };
 
-  it('leaves two replicas as if they had exchanged everything', () => {
-    fc.assert(
+  it('leaves two replicas as if they had exchanged everything', async () => {
+    await fc.assert(
       fc.property(puts, puts, (ours, theirs) => {
         const cluster = new Stepper(2, { options });
         for (const { key, version } of ours) cluster.put(n1, key, version.value, version.timestamp);

@@ -1,6 +1,6 @@
 /** The order of versions is total across both kinds of timestamps, and the same on every node. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Timestamp, Version } from '../../../nodes/quorum/messages.ts';
 import {
   compareTimestamps,
@@ -24,8 +24,8 @@ const versions: fc.Arbitrary<Version> = fc.record(
 const settings = { seed: 7, numRuns: 2000 };
 
 describe('versions of a register', () => {
-  it('are totally ordered', () => {
-    fc.assert(
+  it('are totally ordered', async () => {
+    await fc.assert(
       fc.property(versions, versions, versions, (a, b, c) => {
         assert.equal(Math.sign(compareVersions(a, b)), -Math.sign(compareVersions(b, a)) + 0);
         if (compareVersions(a, b) === 0) assert.deepEqual(a, b);
@@ -35,11 +35,11 @@ describe('versions of a register', () => {
     );
   });
 
-  it('have the same winner in any arrival order', () => {
+  it('have the same winner in any arrival order', async () => {
     const chosen = fc
       .array(versions, { minLength: 1, maxLength: 6 })
       .chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })));
-    fc.assert(
+    await fc.assert(
       fc.property(chosen, ([one, other]) => {
         assert.deepEqual(newest(one), newest(other));
       }),
@@ -85,8 +85,8 @@ describe('a wall clock', () => {
     for (const tick of ticks) assert.equal(Math.floor(tick * 1000), now);
   });
 
-  it('issues strictly increasing timestamps, even if it is set back', () => {
-    fc.assert(
+  it('issues strictly increasing timestamps, even if it is set back', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: -50, max: 50 }), { maxLength: 40 }), (offsets) => {
         let previous = 0;
         for (const offset of offsets) {

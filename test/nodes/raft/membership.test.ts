@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import { changedMembers, Membership } from '../../../nodes/raft/membership.ts';
 import type { Entry } from '../../../nodes/raft/messages.ts';
@@ -41,8 +41,8 @@ describe('raft membership (§4.1)', () => {
     assert.deepEqual(membership.members, nodes(1, 2));
   });
 
-  it('changes by one node, so that old and new majorities intersect', () => {
-    fc.assert(
+  it('changes by one node, so that old and new majorities intersect', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 8 }), fc.boolean(), (size, isAdded) => {
         const before = nodes(...Array.from({ length: size }, (_, at) => at + 1));
         const after = isAdded

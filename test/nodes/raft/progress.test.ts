@@ -1,6 +1,6 @@
 /** The leader's progress for a follower (§3.5): 0 ≤ match < next, whatever arrives in any order. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Progress } from '../../../nodes/raft/progress.ts';
 
 /** A follower that has acknowledged everything up to `match`. */
@@ -53,7 +53,7 @@ describe('raft progress', () => {
     assert.equal(progress.rejected(9, 6), false, 'it rejects an earlier probe');
   });
 
-  it('keeps match below next under any sequence of events', () => {
+  it('keeps match below next under any sequence of events', async () => {
     const event = fc.oneof(
       fc.record({ type: fc.constant('sent' as const), count: fc.integer({ min: 1, max: 5 }) }),
       fc.record({ type: fc.constant('acknowledged' as const), match: fc.integer({ min: 0, max: 30 }) }),
@@ -65,7 +65,7 @@ describe('raft progress', () => {
       fc.record({ type: fc.constant('retry' as const) }),
       fc.record({ type: fc.constant('installed' as const), index: fc.integer({ min: 0, max: 30 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 20 }), fc.array(event, { maxLength: 40 }), (next, events) => {
         const progress = new Progress(next, 0);
         for (const one of events) {

@@ -2,7 +2,7 @@
  * Random register histories for checkers that match reads to writes. Written values are unique, and every read or cas
  * sees the initial value or one that is written somewhere in the history. Some operations fail or stay open.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../harness/base/json.ts';
 import { drawFrom, type Draw } from '../randomHistory.ts';

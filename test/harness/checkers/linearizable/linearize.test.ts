@@ -1,6 +1,6 @@
 /** The orders that reports show are replayed here against the spec and the history, without any of the search's code. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nodeBudget, unlimited } from '../../../../harness/checkers/budget.ts';
 import { linearizable } from '../../../../harness/checkers/linearizable/linearizable.ts';
 import { operationsOf, type Op, type Operation } from '../../../../harness/contract/event.ts';
@@ -42,10 +42,10 @@ describe('the linearization for a report', () => {
   const shape = { operations: 14, processes: 4, keys: 2, crashOneIn: 6, failOneIn: 8 };
   const tapes = fc.array(fc.nat(1_000), { minLength: 250, maxLength: 250 });
 
-  it('replays against every spec, respects real time, and agrees with the verdict', () => {
+  it('replays against every spec, respects real time, and agrees with the verdict', async () => {
     const seen = new Set<unknown>();
     for (const behaviour of behaviours)
-      fc.assert(
+      await fc.assert(
         fc.property(tapes, fc.nat(2), (tape, wrong) => {
           const draw = drawFrom(tape);
           const ops = corrupted(correctHistory(behaviour, draw, shape), draw, wrong);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
 import { followsSpec } from '../../../../harness/checkers/linearizable/followsSpec.ts';
 import { linearizable } from '../../../../harness/checkers/linearizable/linearizable.ts';

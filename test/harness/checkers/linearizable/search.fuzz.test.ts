@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
 import { coreOf } from '../../../../harness/checkers/linearizable/core.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { StallDetector } from '../../../../harness/checkers/linearizable/stallDetector.ts';
 import { partsOf } from '../../../../harness/checkers/linearizable/parts.ts';
 import { between } from '../../../../harness/checkers/linearizable/problem.ts';

@@ -1,6 +1,6 @@
 /** Compares the list checkers with their brute-force definitions. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
 import { checkerOf, implies } from '../../../../harness/verdict/levels.ts';
 import { linearizable } from '../../../../harness/checkers/linearizable/linearizable.ts';

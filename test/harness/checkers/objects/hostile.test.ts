@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nodeBudget, unlimited } from '../../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../../harness/checkers/checker.ts';
 import {

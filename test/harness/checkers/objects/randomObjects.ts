@@ -2,7 +2,7 @@
  * Generates small, highly concurrent object histories. They use few values, so outputs often conflict, and include
  * failed and open operations and node names. Half of them end with rounds of final reads at every node.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { specNamed } from '../../../../harness/specs/index.ts';

@@ -1,12 +1,12 @@
 /** Compares subset sums with an enumeration of all subsets. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { subsetSums } from '../../../../harness/checkers/objects/subsetSums.ts';
 
 describe('subset sums', () => {
-  it('are exactly the sums of the subsets', () => {
+  it('are exactly the sums of the subsets', async () => {
     const amount = fc.integer({ min: -12, max: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(amount, fc.array(amount, { maxLength: 7 }), (base, amounts) => {
         const sums = amounts.reduce((all, each) => [...all, ...all.map((sum) => sum + each)], [base]);
         const listed = subsetSums(base, amounts)?.flatMap(([least, most]) =>

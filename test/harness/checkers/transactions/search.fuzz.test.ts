@@ -1,6 +1,6 @@
 /** Compares the search for a total order with a store that tries every interleaving of the transactions. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
 import { analysisOf } from '../../../../harness/checkers/transactions/analysis.ts';
 import {

@@ -1,6 +1,6 @@
 /** Read atomic and causal consistency of transactions against every order of commits. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
 import { visibility, visibilityLevels } from '../../../../harness/checkers/transactions/visibility/index.ts';
 import { History } from '../../../../harness/history/columns/history.ts';

@@ -1,6 +1,6 @@
 /** What `check` decides without the full computation, against that computation. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../../../../harness/base/json.ts';
 import { checkFile } from '../../../../harness/check/checkFile.ts';
 import { readsNilOnlyAtFirst } from '../../../../harness/check/valueFlow.ts';
@@ -14,7 +14,7 @@ const seeded = { seed: 1, numRuns: 300 };
 describe('the shortcuts of check', () => {
   const folder = temporaryFolder();
 
-  it('compares values as their names do', () => {
+  it('compares values as their names do', async () => {
     const { value } = fc.letrec<{ value: Json }>((tie) => ({
       value: fc.oneof(
         { maxDepth: 2 },
@@ -23,15 +23,15 @@ describe('the shortcuts of check', () => {
         fc.dictionary(fc.constantFrom('0', 'a', 'length'), tie('value'), { maxKeys: 2 }),
       ),
     }));
-    const values = fc.sample(value, seeded);
+    const values = await fc.sample(value, seeded);
     for (const a of values)
       for (const b of values) assert.equal(sameValue(a, b), nameOfValue(a) === nameOfValue(b));
   });
 
-  it('omits the search with reads of nil only if they change nothing', () => {
+  it('omits the search with reads of nil only if they change nothing', async () => {
     const turn = fc.tuple(fc.nat(2), fc.constantFrom('write', 'read'), fc.constantFrom('nil', 'nil', '1'));
     let omitted = 0;
-    for (const turns of fc.sample(fc.array(turn, { minLength: 6, maxLength: 12 }), seeded)) {
+    for (const turns of await fc.sample(fc.array(turn, { minLength: 6, maxLength: 12 }), seeded)) {
       const open = new Map<number, string>();
       const events = turns.map(([process, f, result]) => {
         const begun = open.get(process);
@@ -49,10 +49,10 @@ describe('the shortcuts of check', () => {
     assert(omitted > 20);
   });
 
-  it("accepts each of etcd's responses at its own revision, and at no other", () => {
+  it("accepts each of etcd's responses at its own revision, and at no other", async () => {
     const key = fc.constantFrom('a', 'b');
     const request = fc.record({ f: fc.constantFrom('range', 'put', 'delete'), key });
-    for (const run of fc.sample(fc.array(request, { maxLength: 8 }), seeded)) {
+    for (const run of await fc.sample(fc.array(request, { maxLength: 8 }), seeded)) {
       let store = etcd.init(null);
       // The obvious model: a revision, and for each key the revision and count of its writes.
       let revision = 1;
@@ -75,7 +75,7 @@ describe('the shortcuts of check', () => {
     }
   });
 
-  it("names etcd's states alike only if they had the same entries at every revision", () => {
+  it("names etcd's states alike only if they had the same entries at every revision", async () => {
     const key = fc.constantFrom('a', 'b', 'c');
     const operation = fc.oneof(
       fc.record({ put: fc.record({ key, value: fc.nat(1) }) }),
@@ -83,7 +83,7 @@ describe('the shortcuts of check', () => {
     );
     const transactions = fc.array(fc.array(operation, { maxLength: 2 }), { maxLength: 3 });
     const pasts = new Map<string, string>();
-    for (const run of fc.sample(transactions, { ...seeded, numRuns: 3000 })) {
+    for (const run of await fc.sample(transactions, { ...seeded, numRuns: 3000 })) {
       let store = etcd.init(null);
       const entries = new Map<number, unknown>([[1, []]]);
       for (const success of run) {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { noticeOf } from '../../../../harness/cli/grade/progress.ts';
 import { TrialForecast } from '../../../../harness/cli/grade/timeLeft.ts';
 import { formatRange } from '../../../../harness/cli/workProgress.ts';
@@ -22,14 +22,14 @@ describe('the time that a grading has left', () => {
     assert.equal(formatRange(after(10).timeLeft(55, 10, 130)!), '11 min');
   });
 
-  it('is a range that holds the true time, whether or not later trials are reused too', () => {
+  it('is a range that holds the true time, whether or not later trials are reused too', async () => {
     const count = fc.integer({ min: 15, max: 500 });
     const law = fc.property(count, count, count, count, (run, reused, left, secondsEach) => {
       const done = run + reused;
       const range = after(run).timeLeft(run * secondsEach, done, done + left);
       assert.deepEqual(range, { low: (left * run * secondsEach) / done, high: left * secondsEach });
     });
-    fc.assert(law, { seed: 1 });
+    await fc.assert(law, { seed: 1 });
     assert.equal(formatRange({ low: 40, high: 420 }), '40 s – 7 min');
   });
 });

@@ -1,5 +1,5 @@
 /** Random rubrics, with random results for their trials. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { GradedTrial, Rubric, RubricItem } from '../../../../harness/contract/grading.ts';
 import type { Symptom } from '../../../../harness/contract/symptom.ts';
 import { directedTests } from '../../../../harness/directed/index.ts';

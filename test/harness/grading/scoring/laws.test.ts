@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sumOf, type ItemGrade, type RubricItem } from '../../../../harness/contract/grading.ts';
 import { isShownBy } from '../../../../harness/directed/directedTest.ts';
 import { directedTestNamed, directedTests } from '../../../../harness/directed/index.ts';
@@ -117,7 +117,7 @@ function lostIn(grades: readonly ItemGrade[]): readonly string[] {
 describeDeeper('the marker, on any subset of the tests,', (isDeep) => {
   const runs = runsFor(isDeep);
 
-  it('takes an item only for what it asks, and reports what no item asks', () => {
+  it('takes an item only for what it asks, and reports what no item asks', async () => {
     // No symptom stands for a program that does not recover after the steps.
     const law = fc.property(subsetOfTests, fc.constantFrom(undefined, ...allSymptoms), (given, symptom) => {
       const { rubric, source, randomPays } = given;
@@ -132,25 +132,25 @@ describeDeeper('the marker, on any subset of the tests,', (isDeep) => {
       assert.equal(lost.length + grades.flatMap(({ uncharged = [] }) => uncharged).length, 1);
       if (randomPays) assert.equal(lost.length, 1);
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('charges a broken invariant where it broke, unless an item with points owns it', () => {
+  it('charges a broken invariant where it broke, unless an item with points owns it', async () => {
     const law = fc.property(subsetOfTests, ({ rubric, source, randomPays }) => {
       const broken: Result = { outcome: 'violated', brokenInvariant: 'election-safety' };
       const isAsked = directedTestNamed(source)!.invariants?.includes('election-safety') === true;
       const grades = gradesOf({ rubric, results: { [`${source}/${source}`]: broken } });
       assert.deepEqual(lostIn(grades), [randomPays && !isAsked ? 'random' : source]);
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it("charges a teacher's function to its own item alone", () => {
+  it("charges a teacher's function to its own item alone", async () => {
     const law = fc.property(subsetOfTests, violation, ({ rubric }, failure) => {
       const grades = gradesOf({ rubric, results: { [`function/${teachersFunction}`]: failure } });
       assert.deepEqual(lostIn(grades), ['function']);
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 });
 
@@ -169,7 +169,7 @@ describeDeeper('the marker', (isDeep) => {
     assert.deepEqual(builtIn, new Set(['node:util']));
   });
 
-  it('gives the same answer for any order of the trials, and changes none', () => {
+  it('gives the same answer for any order of the trials, and changes none', async () => {
     const withTrials = examination.chain(({ rubric, results }) => {
       const paper = paperOf(rubric, paceTest);
       const records = allRecords(paper, resultIn(results));
@@ -183,10 +183,10 @@ describeDeeper('the marker', (isDeep) => {
       assert.deepEqual(mark(paper, shuffled), mark(paper, inOrder));
       assert.equal(JSON.stringify(records), before);
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('asks for no trial twice, and for every trial of a correct program', () => {
+  it('asks for no trial twice, and for every trial of a correct program', async () => {
     const law = fc.property(examination, ({ rubric, results }) => {
       const paper = paperOf(rubric, paceTest);
       const asked = neededRecords(paper, resultIn(results)).map(({ runs: _, ...id }) => JSON.stringify(id));
@@ -197,10 +197,10 @@ describeDeeper('the marker', (isDeep) => {
         assert.equal(trials.length, typeof item.policy === 'object' ? 1 : slotsOf(item).length);
       }
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('raises no score for an item that is worth nothing', () => {
+  it('raises no score for an item that is worth nothing', async () => {
     const extended = examination.chain((given) => {
       const ids = given.rubric.items.map(({ id }) => id);
       return fc
@@ -219,10 +219,10 @@ describeDeeper('the marker', (isDeep) => {
       });
       assertNoGain(gradesOf(given), after);
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('raises no mark for a further violation', () => {
+  it('raises no mark for a further violation', async () => {
     const diverged = fc.constant<Result>({ outcome: 'violated', symptoms: ['diverged'] });
     const law = fc.property(searchedExamination, fc.oneof(violation, diverged), (given, further) => {
       const before = gradesWithSearch(given);
@@ -233,37 +233,37 @@ describeDeeper('the marker', (isDeep) => {
           gradesWithSearch({ ...given, results: { ...given.results, [slot]: further } }),
         );
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('raises no mark for a further broken promise, even if the search finds it first', () => {
+  it('raises no mark for a further broken promise, even if the search finds it first', async () => {
     const law = fc.property(searchedExamination, fc.constantFrom(...promiseNames), (given, further) => {
       assertNoHigherMark(
         gradesWithSearch(given),
         gradesWithSearch({ ...given, broken: [further, ...given.broken] }),
       );
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('never says that a search held for an item with a broken promise', () => {
+  it('never says that a search held for an item with a broken promise', async () => {
     const law = fc.property(searchedExamination, (given) => {
       for (const [at, { id, trials }] of gradesWithSearch(given).entries())
         if (given.rubric.items[at]!.promises!.some(({ rule }) => given.broken.includes(`${id}/${rule}`)))
           assert.ok(!trials.some(({ name, outcome }) => name === 'search' && outcome === 'held'));
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('skips no trial whose pass would have changed the points', () => {
+  it('skips no trial whose pass would have changed the points', async () => {
     const pointsIn = (grades: readonly ItemGrade[]): readonly number[] => grades.map(({ points }) => points);
     const law = fc.property(examination, (given) => {
       assert.deepEqual(pointsIn(gradesWithSkipping(given)), pointsIn(gradesOf(asFarAsRun(given))));
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('marks each of two programs as if it were alone', () => {
+  it('marks each of two programs as if it were alone', async () => {
     const law = fc.property(examination, examination, (one, other) => {
       const first = ofProgram('first', one);
       const second = ofProgram('second', other);
@@ -274,10 +274,10 @@ describeDeeper('the marker', (isDeep) => {
       for (const grade of [gradesOf, gradesWithSkipping])
         assert.deepEqual(grade(both), [...grade(first), ...grade(second)]);
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('gives full marks despite a violation in an item that has to hold only if no item owns it, and reports it', () => {
+  it('gives full marks despite a violation in an item that has to hold only if no item owns it, and reports it', async () => {
     const law = fc.property(examination, ({ rubric, results }) => {
       const strict = rubric.items.filter(({ points, policy }) => points > 0 && typeof policy !== 'object');
       fc.pre(strict.flatMap(slotsOf).some((slot) => results[slot]!.outcome === 'violated'));
@@ -301,10 +301,10 @@ describeDeeper('the marker', (isDeep) => {
       const shown = grades.flatMap(({ trials, uncharged = [] }) => [...trials, ...uncharged]);
       assert.ok(shown.some(({ outcome }) => outcome === 'violated'));
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 
-  it('shows no hidden test under a visible item', () => {
+  it('shows no hidden test under a visible item', async () => {
     const law = fc.property(examination, (given) => {
       const { rubric, results } = given;
       const hidden = rubric.items.filter(({ visibility }) => visibility !== undefined).map(({ id }) => id);
@@ -315,6 +315,6 @@ describeDeeper('the marker', (isDeep) => {
           assert.ok(!hidden.includes(blockedBy) || rubric.items[at]!.requires?.includes(blockedBy));
         }
     });
-    fc.assert(law, runs);
+    await fc.assert(law, runs);
   });
 });

@@ -1,6 +1,6 @@
 /** What a promise costs that breaks in a unit's directed test. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sumOf, type GradedTrial, type Rubric } from '../../../../harness/contract/grading.ts';
 import type { RuleName } from '../../../../harness/contract/statement.ts';
 import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
@@ -79,7 +79,7 @@ describe("a promise that breaks in a unit's test", () => {
     assert.deepEqual(uncharged, ['catches-up conflicting-logs']);
   });
 
-  it('never raises a mark, and neither does a further failure', () => {
+  it('never raises a mark, and neither does a further failure', async () => {
     const tests = [...new Set(election.items.flatMap((item) => item.tests!))];
     const broken = election.items.flatMap(({ id, promises = [] }) =>
       [untested, cutShort, beside].flatMap((result) =>
@@ -93,7 +93,7 @@ describe("a promise that breaks in a unit's test", () => {
     });
     const markOf = (entries: readonly (readonly [string, Result])[]): number =>
       sumOf(graded(Object.fromEntries(entries)), 'points');
-    fc.assert(
+    await fc.assert(
       fc.property(failures, (all) => markOf(all) <= markOf(all.slice(1))),
       { seed: 1, numRuns: 150 },
     );

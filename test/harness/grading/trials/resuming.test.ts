@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ItemGrade, Rubric } from '../../../../harness/contract/grading.ts';
 import { FailedProgram } from '../../../../harness/grading/blame/failedProgram.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
@@ -80,7 +80,7 @@ describe('the marks of students with equal files', () => {
   itDeeper(
     "depend neither on resuming, classmates, shards, the journal's order nor run folders",
     (isDeep) => {
-      const law = fc.asyncProperty(examination, students, async ({ rubric }, { ana, bo, cy }) => {
+      const law = fc.property(examination, students, async ({ rubric }, { ana, bo, cy }) => {
         const out = newFolder();
         const whole = await gradeClass(rubric, { ana, bo, cy }, out);
         const shards = [

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { n1, n2, server, world } from './world.ts';
 
 describe('a virtual stream', () => {
-  it('delivers a prefix of what was written, and all of it unless it is reset', () => {
+  it('delivers a prefix of what was written, and all of it unless it is reset', async () => {
     const mode = fc.constantFrom('pass', 'pass', 'hold', 'hold', 'drop', 'reset');
     const step = fc.oneof(fc.stringMatching(/^[a-z]{1,5}$/), fc.nat(3000), fc.record({ mode }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.array(step, { maxLength: 25 }), (seed, steps) => {
         const { connect, heard, rule, scheduler, settle } = world(seed);
         const stream = connect();

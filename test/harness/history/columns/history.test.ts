@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { defaultReading, type Reading } from '../../../../harness/history/columns/events.ts';
 import { History, HistoryBuilder } from '../../../../harness/history/columns/history.ts';
 import { falseId, nullId } from '../../../../harness/history/columns/interner.ts';
@@ -24,7 +24,7 @@ const events: fc.Arbitrary<Op[]> = fc
         process: fc.constantFrom(0, 1, 7, 2 ** 30, 2 ** 31, 2 ** 32 - 1, 2 ** 53, 'nemesis' as const),
         type: fc.constantFrom<OpType>('invoke', 'ok', 'fail', 'info'),
         f: fc.constantFrom('read', 'write', 'cas', ''),
-        value: fc.jsonValue({ noUnicodeString: false }) as fc.Arbitrary<Json>,
+        value: fc.jsonValue({ stringUnit: 'binary' }) as fc.Arbitrary<Json>,
         key: fc.string(),
         error: fc.constantFrom('timeout', '', 'reset'),
         node: fc.constantFrom('n1', 'n2') as fc.Arbitrary<NodeId>,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nestingMax, InvalidValue } from '../../../../harness/history/columns/canonical.ts';
 import {
   falseId,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { sourceOf } from './source.ts';
@@ -47,10 +47,10 @@ describe('EDN histories', () => {
   ] as const)
     it(`reads ${form}`, () => assert.deepEqual(brief(read(text)), expected));
 
-  it('reads the same history for any chunk and window size', () => {
+  it('reads the same history for any chunk and window size', async () => {
     const text = `[${maps.join('\n  ')} ; the end\n]`.replace('1}', '"é\\n\\"日本"}');
     const whole = read(text);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 16, max: 300 }), (piece, window) => {
         const parts = readEdn('h.edn', sourceOf(text, piece), undefined, window);
         assert.deepEqual([...parts.history.ops()], whole);

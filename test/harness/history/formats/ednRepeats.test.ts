@@ -1,6 +1,6 @@
 /** Lines that are recognised as repeats, against the same lines parsed in full. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import { sourceOf } from '../../../../harness/history/formats/utf8.ts';
 
@@ -44,9 +44,9 @@ describe('repeated lines of EDN', () => {
     }
   });
 
-  it('agree with a full parse in any order', () => {
+  it('agree with a full parse in any order', async () => {
     const operation = fc.tuple(fc.constantFrom(...tails), fc.constantFrom('ok', 'fail', 'info'), fc.nat(3));
-    for (const operations of fc.sample(fc.array(operation, { minLength: 40, maxLength: 80 }), {
+    for (const operations of await fc.sample(fc.array(operation, { minLength: 40, maxLength: 80 }), {
       seed: 1,
       numRuns: 50,
     })) {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readJepsenText } from '../../../../harness/history/formats/jepsenText.ts';
 import { HistoryFileError } from '../../../../harness/history/historyWriter.ts';
 import { sourceOf } from './source.ts';
@@ -24,7 +24,7 @@ function eventsOf(text: string): unknown {
 }
 
 describe('the lines of a Jepsen log', () => {
-  it('mean the same whether they are read directly or as EDN', () => {
+  it('mean the same whether they are read directly or as EDN', async () => {
     const agree = fc.property(
       fc.array(operation),
       fc.constantFrom('\n', '\r\n', '\n\n'),
@@ -37,7 +37,7 @@ describe('the lines of a Jepsen log', () => {
         assert.deepEqual(eventsOf(lines.join(end)), eventsOf(lines.map((line) => `${line},`).join(end)));
       },
     );
-    fc.assert(agree, { seed: 1, numRuns: 500 });
+    await fc.assert(agree, { seed: 1, numRuns: 500 });
   });
 
   it('may be longer than the buffer', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonicalText } from '../../../../harness/history/columns/canonical.ts';
 import { History, HistoryBuilder } from '../../../../harness/history/columns/history.ts';
 import { CanonicalJson, unrecognised } from '../../../../harness/history/formats/canonicalJson.ts';

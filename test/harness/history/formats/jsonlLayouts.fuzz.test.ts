@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { HistoryBuilder } from '../../../../harness/history/columns/history.ts';
 import { parseEvent } from '../../../../harness/history/eventText.ts';
 import { unrecognised } from '../../../../harness/history/formats/canonicalJson.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unlimited } from '../../../../harness/checkers/budget.ts';
 import { logOffsets } from '../../../../harness/checkers/objects/index.ts';
 import type { Op } from '../../../../harness/contract/event.ts';

@@ -1,6 +1,6 @@
 /** For any bytes, a reader either returns a history or rejects them with a valid line number. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readCsv } from '../../../../harness/history/formats/csv.ts';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import type { HistoryRead } from '../../../../harness/history/formats/format.ts';

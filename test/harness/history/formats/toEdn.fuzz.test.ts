@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import assert from 'node:assert/strict';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ProcessState } from '../../../../harness/runtime/platform.ts';
 import { processTreeOf } from '../../../../harness/runtime/process/supervisor/processGroup.ts';
 import {
@@ -35,7 +35,7 @@ function idsUnder(root: number, trees: ProcessTrees): number[] {
 }
 
 describe('the trees of watched processes', () => {
-  it('are the same as if every process were read', () => {
+  it('are the same as if every process were read', async () => {
     const step = fc.tuple(
       fc.constantFrom('fork', 'fork', 'end', 'watch'),
       fc.nat(),
@@ -57,7 +57,7 @@ describe('the trees of watched processes', () => {
         );
       }
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it('are read without the known strangers', () => {

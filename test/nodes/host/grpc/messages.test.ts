@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fieldsOf, messageOf, NotJson, type Fields } from '../../../../nodes/host/grpc/messages.ts';
 import { loadService } from '../../../../nodes/host/kvProto.ts';
 import type { Json } from '../../../../harness/base/json.ts';
@@ -21,8 +21,8 @@ describe('messages of kv.proto', () => {
     assert.equal(readFileSync(copy, 'utf8'), readFileSync(own, 'utf8'));
   });
 
-  it('round-trip through the wire format', () => {
-    fc.assert(
+  it('round-trip through the wire format', async () => {
+    await fc.assert(
       fc.property(text, value, text, (key, value, session) => {
         const fields = { key, value, session };
         assert.deepEqual(viaBytes(Write, fields), fields);
@@ -31,13 +31,13 @@ describe('messages of kv.proto', () => {
     );
   });
 
-  it('round-trip transactions', () => {
+  it('round-trip transactions', async () => {
     const micro = fc.oneof(
       text.map((key): Json => ['r', key, null]),
       fc.tuple(text, value).map(([key, item]): Json => ['append', key, item]),
       fc.tuple(text, fc.integer()).map(([key, delta]): Json => ['add', key, delta, 0]),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(micro), (txn) => {
         assert.deepEqual(viaBytes(Txn, { txn }), { txn });
         assert.deepEqual(answered(Txn, { txn }), { txn });

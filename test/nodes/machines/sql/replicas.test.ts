@@ -1,6 +1,6 @@
 /** Databases that apply the same requests stay identical, even across snapshots and rollbacks. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MachineResult } from '../../../../nodes/machines/machine.ts';
 import { DatabaseFile, loadSqlite } from '../../../../nodes/machines/sql/databases.ts';
 import { SqlMachine, type SqlStatement } from '../../../../nodes/machines/sql/sqlMachine.ts';
@@ -50,13 +50,13 @@ describe('replicas of a database', function () {
   this.timeout(0);
   before(loadSqlite);
 
-  it('return the same results, even across snapshots and rollbacks', () => {
+  it('return the same results, even across snapshots and rollbacks', async () => {
     const requests = fc.array(
       fc.tuple(fc.array(anyStatement, { minLength: 1, maxLength: 3 }), fc.integer({ min: 0, max: 2 })),
       { minLength: 1, maxLength: 25 },
     );
     let answered = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(requests, (all) => {
         const steady = new SqlMachine();
         let moved = new SqlMachine();

@@ -1,6 +1,6 @@
 /** Checks the bound on a statement's work against an oracle: a SQL function that counts the rows a query visits. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DatabaseFile, loadSqlite, type Connection } from '../../../../nodes/machines/sql/databases.ts';
 import { programOf, rowsVisitedMax, valueBytesMax, workOf } from '../../../../nodes/machines/sql/work.ts';
 
@@ -84,10 +84,10 @@ const { expression } = fc.letrec<{ expression: string; longer: string }>((tie) =
 describe('the work of a statement', () => {
   before(loadSqlite);
 
-  it('never exceeds the bound', () => {
+  it('never exceeds the bound', async () => {
     const connection = connect();
     let least = Infinity;
-    fc.assert(
+    await fc.assert(
       fc.property(query, (sql) => {
         const [most, counted] = [bound(connection, sql), seen(connection, sql)];
         // The join and the subquery each count a row that the nested loops visit once.
@@ -127,10 +127,10 @@ describe('the work of a statement', () => {
     assert(bound(connection, 'SELECT * FROM v AS p, v AS q') >= 49);
   });
 
-  it('produces no value longer than the bound', () => {
+  it('produces no value longer than the bound', async () => {
     const connection = connect();
     connection.run("UPDATE a SET x = '''''', y = 'some text'");
-    fc.assert(
+    await fc.assert(
       fc.property(expression, expression, fc.constantFrom('max', 'group_concat'), (inner, outer, gather) => {
         const sql = `SELECT ${gather}(${outer}) FROM (SELECT DISTINCT ${inner} AS x, y FROM a)`;
         const { valueBytes, bufferedBytes } = workOf(connection, programOf(connection, sql), sql.length);

@@ -2,7 +2,7 @@
  * Generates small valid and corrupted histories with unique values, and defines what every special case must satisfy.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { History } from '../../../../../harness/history/columns/history.ts';
 import { indicesOf } from '../../../../../harness/checkers/describe.ts';
 import type {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createPrng } from '../../../../../harness/base/prng.ts';
 import { nodeBudget } from '../../../../../harness/checkers/budget.ts';
 import { lifoStack } from '../../../../../harness/checkers/linearizable/fast/lifoStack.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unlimited } from '../../../../../harness/checkers/budget.ts';
 import { specialCases } from '../../../../../harness/checkers/linearizable/fast/index.ts';
 import { deltaAtomic } from '../../../../../harness/checkers/staleness/deltaAtomic.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nodeBudget } from '../../../../../harness/checkers/budget.ts';
 import { linearizable } from '../../../../../harness/checkers/linearizable/linearizable.ts';
 import { partsOf } from '../../../../../harness/checkers/linearizable/parts.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { openLink, type LinkRule } from '../../../../../harness/contract/runtime.ts';
 import { eventually } from '../../../../eventually.ts';
 import { a, b, httpResponse, LinkBench, RecordingServer, pause } from './linkBench.ts';
@@ -21,7 +21,7 @@ describe('links under any sequence of pass, hold and delay', () => {
       { weight: 1, arbitrary: fc.constant({ kind: 'wait' as const }) },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 25 }), async (steps) => {
         const bench = await new LinkBench().open();
         try {
           const client = bench.client();

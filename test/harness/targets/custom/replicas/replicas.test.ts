@@ -1,7 +1,7 @@
 /** `defineReplicas`: operations, views, checkers and types. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { defineReplicas, verify, type ReplicaNode } from '../../../../../harness/index.ts';
 import { definitionOf } from '../../../../../harness/targets/custom/load.ts';
 import { decodeContent, encodeContent } from '../../../../../harness/targets/custom/replicas/content.ts';
@@ -146,7 +146,7 @@ describeDeeper('defineReplicas', function (isDeep) {
     await simulated(file, { seeds: isDeep ? 10 : 1, out: folder() });
   });
 
-  it('copies a message exactly, or rejects it', () => {
+  it('copies a message exactly, or rejects it', async () => {
     const values = [
       fc.uint8Array(),
       fc.double(),
@@ -158,7 +158,7 @@ describeDeeper('defineReplicas', function (isDeep) {
     const survives = fc.property(messages, (message) => {
       assert.deepEqual(decodeContent(encodeContent(message), realPlatform), message);
     });
-    fc.assert(survives, { seed: 1, numRuns: 500 });
+    await fc.assert(survives, { seed: 1, numRuns: 500 });
     assert.throws(() => encodeContent({ seen: new Set() }), /contains a Set/);
   });
 
