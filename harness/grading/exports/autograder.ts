@@ -17,16 +17,20 @@ export const containerSize = '2.0 CPU, 3.0GB RAM';
 const marginSeconds = 60;
 
 /** A dry run checks the rubric and its toolchain, which would otherwise give every student a zero. */
-const rehearsal = `# If this fails, the image cannot grade by the rubric. Install what the error names above, or change the rubric.
+const rehearsal = (
+  ordeal: string,
+): string => `# If this fails, the image cannot grade by the rubric. Install what the error names above, or change the rubric.
 cd "$(runuser -u grader -- mktemp -d)"
 mkdir submission
 touch submission/README
 runuser -u grader -- env PATH="$PATH" \\
-  ordeal grade submission --rubric /autograder/source/rubric.yaml --unsafe-no-sandbox --dry-run >/dev/null
+  ${ordeal} grade submission --rubric /autograder/source/rubric.yaml --unsafe-no-sandbox --dry-run >/dev/null
 `;
 
-const starterCheck = `# If this fails, add what the starter lacks to the rubric's packages, and export again.
-runuser -u grader -- env PATH="$PATH" ordeal grade export check-starter /autograder/source
+const starterCheck = (
+  ordeal: string,
+): string => `# If this fails, add what the starter lacks to the rubric's packages, and export again.
+runuser -u grader -- env PATH="$PATH" ${ordeal} grade export check-starter /autograder/source
 `;
 
 export function deadlineFor(timeoutSeconds: number): number {
@@ -50,7 +54,7 @@ export function autograder({
     `--language ${language} --deadline ${deadlineFor(timeout)}s --unsafe-no-sandbox`,
     '--reporter gradescope=results.json',
   ];
-  const { installation, path } = imageToolchain(rubric ?? {});
+  const { installation, path, ordeal } = imageToolchain(rubric ?? {});
   return {
     'setup.sh': `#!/usr/bin/env bash
 ${versionLine()}# Runs once, when the image is built. To install more, name it in the rubric's packages.
@@ -59,7 +63,7 @@ ${installation}
 ${path}npm install -g /autograder/source/ordeal.tgz
 useradd --create-home grader
 chmod -R a+rX /autograder/source
-${rubric === undefined ? '' : rehearsal}${hasStarter ? starterCheck : ''}`,
+${rubric === undefined ? '' : rehearsal(ordeal)}${hasStarter ? starterCheck(ordeal) : ''}`,
     run_autograder: `#!/usr/bin/env bash
 # Runs once per submission. An unprivileged user runs the programs, so that they cannot change Ordeal or the rubric.
 ${path}root=$(cd "$(dirname "$0")" && pwd)
@@ -71,7 +75,7 @@ if [ "$(id -u)" = 0 ]; then
   as_grader=(runuser -u grader -- env PATH="$PATH")
 fi
 cd "$work"
-"\${as_grader[@]}" ordeal grade submission ${flags.join(' \\\n  ')}
+"\${as_grader[@]}" ${ordeal} grade submission ${flags.join(' \\\n  ')}
 code=$?
 "\${as_grader[@]}" cat results.json > "$root/results/results.json"
 cd "$root"

@@ -7,6 +7,8 @@ export interface ImageToolchain {
   readonly installation: string;
   /** Puts the tools first on the PATH. It is empty or ends with a line feed. */
   readonly path: string;
+  /** The shell's words that start Ordeal. */
+  readonly ordeal: string;
 }
 
 interface Recipe {
@@ -20,7 +22,10 @@ interface Recipe {
 
 type Packages = NonNullable<Rubric['packages']>;
 
-const nodeDefault = '20';
+/** The oldest that Ordeal runs on, as in package.json. */
+const ordealNode = 26;
+/** Holds that version if the rubric prescribes an older one for programs. */
+const ordealNodeHome = '/opt/ordeal-node';
 /** Every image has these, whatever its rubric names. */
 const standardPackages = 'nodejs npm python3 python3-flask python3-requests gcc make libfaketime';
 /** A virtual environment, so that the system's tools keep their own python3 and its packages. */
@@ -69,6 +74,8 @@ export function imageToolchain({
   packages = {},
 }: Pick<Rubric, 'toolchain' | 'packages'>): ImageToolchain {
   const { pip = [], npm = [] } = packages;
+  const { node = String(ordealNode) } = toolchain;
+  const needsOwnNode = parseInt(node) < ordealNode;
   const names = Object.keys(recipes) as readonly (keyof typeof recipes)[];
   const needed = names.flatMap((name) =>
     toolchain[name] === undefined ? [] : [recipes[name](toolchain[name])],
@@ -79,14 +86,15 @@ export function imageToolchain({
     ...systemLines(packages),
     ...toolLines(needed),
     ...pipLines(pip),
-    // Ordeal runs on this version too.
     'npm install -g n',
-    `n ${toolchain.node ?? nodeDefault}`,
+    ...(needsOwnNode ? [`N_PREFIX=${ordealNodeHome} n ${ordealNode}`] : []),
+    `n ${node}`,
     'hash -r',
     ...npmLines(npm),
   ];
   return {
     installation: lines.join('\n'),
+    ordeal: needsOwnNode ? `${ordealNodeHome}/bin/node "$(command -v ordeal)"` : 'ordeal',
     path: bins.size === 0 ? '' : `export PATH="${[...bins].join(':')}:$PATH"\n`,
   };
 }

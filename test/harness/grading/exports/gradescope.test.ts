@@ -90,9 +90,28 @@ describe('results for Gradescope', () => {
       assert.ok(files['run_autograder'].includes(path));
     });
 
+    it('whose older Node.js runs the programs, while Ordeal has its own', function () {
+      needs(this, missingProgram('bash'));
+      const own = '/opt/ordeal-node/bin/node';
+      const started = (node: string) => {
+        const rubric = { ...loadRubric('quorum'), toolchain: { node } };
+        const scripts = autograder({ rubric, language: 'en', hasStarter: true });
+        assert.equal(scripts['run_autograder'].includes(own), scripts['setup.sh'].includes(own));
+        const names = 'apt-get npm ordeal useradd chmod cd mkdir touch runuser'.split(' ');
+        const stubs = names.map((name) => `${name}() { echo ${name} "$@" >&2; }`);
+        const script = ['PATH=', ...stubs, 'n() { echo "$N_PREFIX: $1" >&2; }', scripts['setup.sh']];
+        const { stderr } = spawnSync('bash', ['-c', script.join('\n')], { encoding: 'utf8' });
+        return stderr.match(/^\S*: [\d.]+$|(?<=PATH= ).*ordeal grade/gm);
+      };
+      const withOwn = `${own} ordeal grade`;
+      assert.deepEqual(started('22.4'), ['/opt/ordeal-node: 26', ': 22.4', withOwn, withOwn]);
+      assert.deepEqual(started('26'), [': 26', 'ordeal grade', 'ordeal grade']);
+    });
+
     it('or else fails to build', function () {
       needs(this, missingProgram('bash'));
-      const last = files['setup.sh'].slice(files['setup.sh'].lastIndexOf('ordeal grade'));
+      const { 'setup.sh': setup } = autograder({ rubric: loadRubric('quorum'), language: 'en' });
+      const last = setup.slice(setup.lastIndexOf('ordeal grade'));
       const rehearse = (node: string) => {
         const rubric = { ...loadRubric('quorum'), toolchain: { node } };
         writeFileSync(join(folder(), 'rubric.yaml'), JSON.stringify(rubric));
