@@ -15,15 +15,9 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
-        with:
-          node-version: ${{ matrix.node }}
       - run: .ci/run
       - name: Run the tests that need root
         run: sudo env "PATH=$PATH" CI=true ORDEAL_LONG=yes npm test -- .root.
@@ -35,7 +29,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: .ci/macos
@@ -48,7 +42,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: .ci/windows

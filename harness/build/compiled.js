@@ -80,7 +80,7 @@ export function settingsFor(format) {
   return {
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format,
     outExtension: { '.js': format === 'esm' ? '.mjs' : '.cjs' },
     // A script loaded from cached bytecode cannot use `import()`: Node loses track of the importing module.

@@ -3,7 +3,7 @@
  * use `import()`.
  */
 const { readFileSync, statSync } = require('node:fs');
-const nodeModule = require('node:module');
+const { registerHooks } = require('node:module');
 const paths = require('node:path');
 const { pathToFileURL } = require('node:url');
 
@@ -17,9 +17,6 @@ let hasHooks = false;
  * @returns {Promise<() => Promise<unknown>>}
  */
 exports.prepareImport = async (file, library) => {
-  const importFile = () => import(pathToFileURL(file).href);
-  // Before Node 22, hooks run in a thread of their own, which takes longer to start than most files take to load.
-  if (isSelfContained(file)) return importFile;
   // Starting tsx takes several times as long as importing JavaScript.
   if (!hasTsx && reachesTypeScript(file)) {
     (await import('tsx/esm/api').catch(explainMissing)).register();
@@ -27,20 +24,10 @@ exports.prepareImport = async (file, library) => {
     // Hooks that are registered later run first, and ours must run before those of tsx.
     [hasTsx, hasHooks] = [true, false];
   }
-  if (!hasHooks) await registerHooks(pathToFileURL(library).href);
+  if (!hasHooks) await installHooks(pathToFileURL(library).href);
   hasHooks = true;
-  return importFile;
+  return () => import(pathToFileURL(file).href);
 };
-
-/**
- * Whether the file is JavaScript that surely loads only Node's own modules. Any other mention of loading counts against it.
- * @param {string} file
- */
-function isSelfContained(file) {
-  if (!/\.[cm]?js$/.test(file) || !statSync(file).isFile()) return false;
-  const rest = readFileSync(file, 'utf8').replaceAll(/^import [^'"]*['"]node:[\w/]+['"]/gm, '');
-  return !/import|require|from\s*['"/]/i.test(rest);
-}
 
 const filesReadMax = 200;
 
@@ -61,28 +48,11 @@ function reachesTypeScript(entry) {
   return false;
 }
 
-/**
- * The first release of each major version in which tsx uses `registerHooks`. Ours must do the same, because those hooks
- * run before all hooks of `register`, which Node 26 deprecates.
- * @type {Readonly<Record<number, readonly [minor: number, patch: number]>>}
- */
-const firstWithSyncHooks = { 22: [22, 3], 24: [11, 1], 25: [1, 0] };
-
-function usesSyncHooks() {
-  const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number);
-  const first = firstWithSyncHooks[major];
-  return first === undefined ? major > 25 : (minor - first[0] || patch - first[1]) >= 0;
-}
-
 /** @param {string} library */
-async function registerHooks(library) {
-  if (!usesSyncHooks())
-    return nodeModule.register('./importHooks.js', pathToFileURL(__filename), { data: library });
+async function installHooks(library) {
   const { initialize, resolve, load } = await import('./importHooks.js');
   initialize(library);
-  // The types are those of Node 20, which lacks this function.
-  const modern = /** @type {{ registerHooks(hooks: object): void }} */ (/** @type {unknown} */ (nodeModule));
-  modern.registerHooks({ resolve, load });
+  registerHooks({ resolve, load });
 }
 
 /**

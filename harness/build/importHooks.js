@@ -1,7 +1,4 @@
-/**
- * Module hooks for users' files, so that they load with no set-up. They serve as synchronous and as asynchronous hooks.
- * See importFile.cjs.
- */
+/** Module hooks for users' files, so that they load with no set-up. See importFile.cjs. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
@@ -21,14 +18,14 @@ export function initialize(url) {
   library = url;
 }
 
-/** @type {import('node:module').ResolveHook} */
+/** @type {import('node:module').ResolveHookSync} */
 export function resolve(specifier, context, nextResolve) {
   // Resolve to the running copy, which need not be installed in the user's project.
   if (specifier === 'ordeal') return { url: library, format: 'module', shortCircuit: true };
   const resolved = nextResolve(specifier, context);
-  // Synchronous hooks also see `require`, for which tsx must compile to CommonJS.
+  // Hooks also see `require`, for which tsx must compile to CommonJS.
   if ([...context.conditions].includes('require')) return resolved;
-  return 'then' in resolved ? resolved.then(withFormat) : withFormat(resolved);
+  return withFormat(resolved);
 }
 
 /** @param {import('node:module').ResolveFnOutput} resolved */
@@ -94,15 +91,12 @@ function withBorrowed(url, names, loaded) {
 
 /**
  * Keeps tsx from rewriting the library, which is large and already compiled.
- * @type {import('node:module').LoadHook}
+ * @type {import('node:module').LoadHookSync}
  */
 export function load(url, context, nextLoad) {
   if (url === library) return { format: 'module', source: readFileSync(new URL(url)), shortCircuit: true };
   const names = borrowed.get(url);
   // These hooks may be in the chain twice, before and after those of tsx.
   borrowed.delete(url);
-  const loaded = nextLoad(url, context);
-  return 'then' in loaded
-    ? loaded.then((done) => withBorrowed(url, names, done))
-    : withBorrowed(url, names, loaded);
+  return withBorrowed(url, names, nextLoad(url, context));
 }

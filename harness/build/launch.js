@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { ignoreHangUpWithoutTerminal } from './hangUp.js';
-import { delayOptimising, runProgram } from './program.js';
+import { runProgram } from './program.js';
 
 /** Compiled together, since they share most of their sources. */
 const programs = {
@@ -14,18 +14,13 @@ const programs = {
   replicaMain: 'harness/targets/custom/replicas/replicaMain.ts',
 };
 
-/** The modules of Node that every run loads, whether real or simulated. */
-const modulesOfRuns = ['node:crypto', 'node:http', 'node:readline', 'node:perf_hooks'];
-
 export async function launch() {
   const command = process.argv[2] ?? '';
   ignoreHangUpWithoutTerminal();
-  delayOptimising(command === 'check' ? [] : modulesOfRuns);
   runProgram(await compiledProgram(command === 'check' ? 'checkMain' : 'main'), command);
 }
 
 export async function launchWorker() {
-  delayOptimising(modulesOfRuns);
   runProgram(await compiledProgram('workerMain'), 'run');
 }
 

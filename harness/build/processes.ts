@@ -7,7 +7,6 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compiled, sourceFolders } from './compiled.js';
 import { cached } from './cache.js';
-import { lateOptimisingFlags } from './program.js';
 
 /** The path of a cluster program. */
 export async function processProgram(name: 'node' | 'supervisor'): Promise<string> {
@@ -32,14 +31,12 @@ export async function playgroundScript(): Promise<string> {
 
 /**
  * V8 flags for simulation jobs. Few objects outlive a simulated run, so a large young generation (32 MiB) makes
- * collections rare, and GC helper threads cost more than they save. Optimising later saves a short campaign a
- * tenth of its CPU time.
+ * collections rare, and GC helper threads cost more than they save.
  */
 export const jobFlags: readonly string[] = [
   '--single-threaded-gc',
   '--min-semi-space-size=32',
   '--max-semi-space-size=32',
-  ...lateOptimisingFlags,
 ];
 
 /** The path of a simulator job's program. Compiled on its own, it runs 10% faster than as part of the CLI. */

@@ -39,8 +39,6 @@ interface Finding<Words = Phrase> {
   readonly so: Words;
 }
 
-/** As in package.json. */
-const nodeMin = [20, 19] as const;
 const syncCount = 20;
 const slowSyncMs = 20;
 const labelColumns = 18;
@@ -113,15 +111,9 @@ async function examine(): Promise<readonly Finding[]> {
   ];
 }
 
+/** start.js has refused an older one. */
 function nodeVersion(): Finding {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  const isOld = major < nodeMin[0] || (major === nodeMin[0] && minor < nodeMin[1]);
-  return {
-    name: 'node',
-    value: process.version,
-    state: isOld ? 'bad' : 'good',
-    so: isOld ? message('doctor.old-node', { version: nodeMin.join('.') }) : message('doctor.supported'),
-  };
+  return { name: 'node', value: process.version, state: 'good', so: message('doctor.supported') };
 }
 
 function cores(): Finding {

@@ -5,13 +5,12 @@
  */
 
 /** As in package.json. */
-const [oldestMajor, oldestMinor] = [20, 19];
+const oldestNode = 26;
 /** As in harness/contract/exit.ts. */
 const harnessFailed = 255;
 
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
-  fail(`ordeal needs Node ${oldestMajor}.${oldestMinor} or newer, and this is Node ${process.versions.node}`);
+if (parseInt(process.versions.node) < oldestNode) {
+  fail(`ordeal needs Node ${oldestNode} or newer, and this is Node ${process.versions.node}`);
 } else if (isFolderGone()) {
   fail('the current directory no longer exists: change to another one');
 } else {

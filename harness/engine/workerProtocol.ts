@@ -36,8 +36,9 @@ export type FromWorker =
   | { readonly kind: 'result'; readonly result: WorkerResult }
   | { readonly kind: 'error'; readonly error: SerializedError };
 
-export interface SerializedError
-  extends Coded, Pick<NodeJS.ErrnoException, 'name' | 'message' | 'stack' | 'code' | 'syscall'> {
+export interface SerializedError extends Coded, Pick<Error, 'name' | 'message' | 'stack'> {
+  readonly code?: string | undefined;
+  readonly syscall?: string | undefined;
   readonly problem?: Problem | undefined;
   readonly refused?: Refused;
   readonly disturbances?: readonly Disturbance[];

@@ -108,8 +108,7 @@ export async function callHook<T>(
 ): Promise<T> {
   const interrupted = (): Error => new Interrupted(message('hook-interrupted', { origin }));
   if (signal?.aborted === true) throw interrupted();
-  let giveUp = (_: Error): void => undefined;
-  const givenUp = new Promise<never>((_, reject) => (giveUp = reject));
+  const { promise: givenUp, reject: giveUp } = Promise.withResolvers<never>();
   const onAbort = (): void => giveUp(interrupted());
   const startMs = clock?.nowMs ?? 0;
   const overdue = (ms: number): void => {

@@ -5,8 +5,8 @@ import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 
 /**
- * Creates one level at a time, because Node 20's recursive mkdir hangs if the system returns ENOENT under an existing
- * folder, as /proc does. `messageFor` formats the error and its remedy. Throws UsageError if a component is a file.
+ * Creates one level at a time, so that the level that fails is known.
+ * `messageFor` formats the error and its remedy. Throws UsageError if a component is a file.
  */
 export function makeFolder(folder: string, messageFor: (folder: string, why: Phrase) => Phrase): void {
   const parent = dirname(folder);

@@ -125,7 +125,7 @@ function resolveTypes(root: Root, sources: readonly Source[]): void {
 }
 
 function lineMentioning(text: string, word: string): number {
-  const isNamed = new RegExp(`(?<![\\w.])${word.replaceAll(/[^\w]/g, String.raw`\$&`)}(?![\\w.])`);
+  const isNamed = new RegExp(`(?<![\\w.])${RegExp.escape(word)}(?![\\w.])`);
   return 1 + text.split('\n').findIndex((line) => isNamed.test(line));
 }
 

@@ -28,7 +28,7 @@ export function encodeMessage(type: Type, body: Json): Buffer {
   const problems: Phrase[] = [];
   const message = messageOf(type, body, '', problems);
   if (problems.length > 0) throw new EncodingError(problems);
-  return Buffer.from(type.encode(type.fromObject(message as object)).finish());
+  return Buffer.from(type.encode(type.fromObject(message as Record<string, unknown>)).finish());
 }
 
 /** Decodes a message. Absent fields get their default values. */

@@ -25,13 +25,11 @@ export function exceptionAt(
     (log) => log.node === node && log.timeNs >= operation.startNs && log.timeNs <= operation.endNs,
   );
   const output = during?.map(({ text }) => text).join('') ?? outputOf?.(node) ?? '';
-  return (
-    withoutGroupFrames(output)
-      .replaceAll(ofOtherThread, '')
-      .split('\n')
-      .map((line) => line.slice(0, lineLengthMax))
-      // A handler gets this one when its client has given up.
-      .filter((line) => !line.startsWith('BrokenPipeError'))
-      .findLast((line) => exceptionLine.test(line))
-  );
+  return withoutGroupFrames(output)
+    .replaceAll(ofOtherThread, '')
+    .split('\n')
+    .map((line) => line.slice(0, lineLengthMax))
+    // A handler gets this one when its client has given up.
+    .filter((line) => !line.startsWith('BrokenPipeError'))
+    .findLast((line) => exceptionLine.test(line));
 }

@@ -374,7 +374,7 @@ describe('the installed package', () => {
     const run = ['--input-type=commonjs', '--eval', `${old}${entry.replace(/^#!.*/, '')}`];
     const { status, stderr } = spawnSync(process.execPath, run, { encoding: 'utf8' });
     assert.equal(status, 255);
-    assert.match(stderr, /^error: .* needs Node 20\.19 or newer, and this is Node 12\.22\.0\n$/);
+    assert.match(stderr, /^error: .* needs Node 26 or newer, and this is Node 12\.22\.0\n$/);
   });
 });
 

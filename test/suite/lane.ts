@@ -1,13 +1,9 @@
 /** A worker process for tests, seen from the runner. It is replaced if a test crashes it. */
 import { fork, type ChildProcess } from 'node:child_process';
-import { lateOptimisingFlags } from '../../harness/build/program.js';
 import { wholeFailure, type Outcome, type Task } from './task.ts';
 
-/**
- * Most tests finish before optimised code would pay off, and a larger young generation never has to copy their
- * garbage. This saves a fifth of the CPU time.
- */
-const v8Flags = ['--max-semi-space-size=64', ...lateOptimisingFlags];
+/** A larger young generation never has to copy the garbage of most tests. */
+const v8Flags = ['--max-semi-space-size=64'];
 
 export class Lane {
   private readonly program: string;

@@ -15,7 +15,7 @@ const timeoutMs = 600_000;
 /** How long handles may stay open after the last test. */
 const exitTimeoutMs = 30_000;
 
-// Node 20 parses these certificates at every start, which can treble its cost. Only the checks use the network.
+// Node parses these certificates at every start, which can treble its cost. Only the checks use the network.
 const environmentOfChecks = { ...process.env };
 delete process.env['NODE_EXTRA_CA_CERTS'];
 

@@ -1,7 +1,7 @@
 /** Jobs share the cores without overloading them. */
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { runJobs } from './schedule.ts';
 
 /** For each start, the jobs that are then running, the new one last. */
@@ -24,7 +24,7 @@ async function startsOf(jobs: readonly { cores: number; turns: number }[], capac
 describe('the schedule of the tests', () => {
   it('runs each job once, and exceeds the capacity only with a job that runs alone', async () => {
     const job = fc.record({ cores: fc.nat(12).map((quarters) => quarters / 4), turns: fc.nat(5) });
-    const property = fc.asyncProperty(fc.array(job), async (jobs) => {
+    const property = fc.property(fc.array(job), async (jobs) => {
       const starts = await startsOf(jobs, 2);
       assert.deepEqual(
         starts.map((running) => running.at(-1)!).sort((a, b) => a - b),

@@ -1,15 +1,11 @@
 name: Set up the runner
 description: Installs Node and the system packages, and lets the runner's user create namespaces.
-inputs:
-  node-version:
-    description: The major version of Node.
-    default: '24'
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@v7
       with:
-        node-version: ${{ inputs.node-version }}
+        node-version: 26
         cache: npm
     - name: Install system packages
       shell: bash

@@ -50,13 +50,11 @@ export class Availability implements LoadObserver {
 
   isSettled(untilNs: number): boolean {
     const during = this.during(untilNs);
-    return (
-      kinds
-        // A user's test may have only one kind.
-        .filter((kind) => this.outcomes.some((outcome) => outcome.kind === kind))
-        .filter((kind) => this.failedNodes.length <= (this.outage.tolerance?.[kind].failures ?? Infinity))
-        .every((kind) => this.courseOf(kind, during).isSettled)
-    );
+    return kinds
+      // A user's test may have only one kind.
+      .filter((kind) => this.outcomes.some((outcome) => outcome.kind === kind))
+      .filter((kind) => this.failedNodes.length <= (this.outage.tolerance?.[kind].failures ?? Infinity))
+      .every((kind) => this.courseOf(kind, during).isSettled);
   }
 
   results(failure: FailureResults['failure']): FailureResults {

@@ -3,8 +3,7 @@ import { stopSignals } from '../../build/hangUp.js';
 
 /** Catches every signal while `work` runs, during start-up and shutdown too, so that no temporary folder is left behind. */
 export async function untilSignal(work: (stopped: Promise<void>) => Promise<void>): Promise<void> {
-  let stop = (): void => undefined;
-  const stopped = new Promise<void>((resolve) => (stop = resolve));
+  const { promise: stopped, resolve: stop } = Promise.withResolvers<void>();
   for (const name of stopSignals) process.on(name, stop);
   try {
     await work(stopped);

@@ -35,7 +35,7 @@ export function translated(text: string, language: Language, onMissing?: OnMissi
 }
 
 function patternOf(key: string): RegExp {
-  const literals = key.split(placeholder).map((literal) => literal.replaceAll(/[^\w ]/g, '\\$&'));
+  const literals = key.split(placeholder).map((literal) => RegExp.escape(literal));
   return new RegExp(`^${literals.join('(.*)')}$`);
 }
 

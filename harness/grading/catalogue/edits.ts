@@ -75,7 +75,7 @@ export function swap(module: string, file: string): Edit {
 }
 
 function lineStarting(start: string): RegExp {
-  return new RegExp(`^ *${start.replaceAll(/[^\w ]/g, '\\$&')}.*$`, 'm');
+  return new RegExp(`^ *${RegExp.escape(start)}.*$`, 'm');
 }
 
 function indentedAs(line: string, lines: readonly string[]): readonly string[] {

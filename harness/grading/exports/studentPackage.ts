@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { create, extract } from 'tar';
 import { projectFile } from '../../build/projectFile.ts';
 import { isForTeachers } from '../../build/teacherOnly.ts';
@@ -31,7 +32,7 @@ export function studentPackage(): Promise<Buffer> {
       filter: (path) => isExported(relative(installed, path)),
     });
     removeEngines(join(cwd, root, 'package.json'));
-    return create({ cwd, gzip: true, portable: true }, [root]).concat();
+    return buffer(create({ cwd, gzip: true, portable: true }, [root]));
   });
 }
 

@@ -39,7 +39,7 @@ export function definesHidden(file: File, hidden: File, name: string): boolean {
 /** Declarations, methods and assigned functions. Each ends before the next statement that starts a line. */
 function definitionsOf(name: string, { content }: File): readonly Definition[] {
   const source = textOf(content);
-  const literal = name.replaceAll(/[^\w\s]/g, '\\$&');
+  const literal = RegExp.escape(name);
   const declared = String.raw`\b(?:async\s+function|function|async)\s+['"]?${literal}['"]?\s*\(`;
   const value = String.raw`(?:async\b\s*)?(?:function\b[\w ]*\(|\(|(?=\w+\s*=>))`;
   const assigned = String.raw`(?<![\w$])${literal}['"]?\s*(?::[\w .<>]+=|[:=])\s*${value}`;

@@ -111,7 +111,7 @@ export async function pathsInArchive(archive: string): Promise<readonly string[]
     if (paths.length < filesMax) paths.push(path);
   };
   if (!/\.zip$/i.test(archive)) {
-    await list({ file: archive, strict: true, onReadEntry: ({ path }) => add(path) });
+    await list({ file: archive, strict: true, onEntry: ({ path }) => add(path) });
     return paths;
   }
   const zip = await openPromise(archive, zipOptions);

@@ -160,13 +160,12 @@ function configsOf(project: Project, service: Built, sources: readonly string[])
     .flatMap((file) => orElse(() => [project.read(file).replaceAll(/(?<=[:=] ?)\/(?!\/)/g, '"/')], []));
 }
 
-function escaped(name: string): string {
-  return name.replaceAll(/[^\w]/g, '\\$&');
-}
-
 /** Matches the name where it stands for a host: in a URL, or before a port. */
 function asAddress(name: string): RegExp {
-  return new RegExp(`(?<=//)${escaped(name)}(?![\\w.-])|(?<![\\w.-])${escaped(name)}(?=:\\d)`, 'g');
+  return new RegExp(
+    `(?<=//)${RegExp.escape(name)}(?![\\w.-])|(?<![\\w.-])${RegExp.escape(name)}(?=:\\d)`,
+    'g',
+  );
 }
 
 /** Services that only observe the nodes. */
@@ -176,7 +175,8 @@ function needs(server: Built, { name, names, imageName }: Service): boolean {
   if (observer.test(imageName)) return false;
   const settings = settingsOf(server);
   const isDialled = (each: string): boolean =>
-    asAddress(each).test(settings) || new RegExp(`(HOST|ADDR)\\w*=${escaped(each)}$`, 'im').test(settings);
+    asAddress(each).test(settings) ||
+    new RegExp(`(HOST|ADDR)\\w*=${RegExp.escape(each)}$`, 'im').test(settings);
   return server.dependsOn.includes(name) || names.some(isDialled);
 }
 
@@ -228,7 +228,8 @@ function hostOf(server: Server, all: readonly Server[]): string {
   const isListed = (name: string): boolean =>
     all.some(
       (other) =>
-        other !== server && new RegExp(`(?<![\\w.-])${escaped(name)}(?![\\w.-])`).test(settingsOf(other)),
+        other !== server &&
+        new RegExp(`(?<![\\w.-])${RegExp.escape(name)}(?![\\w.-])`).test(settingsOf(other)),
     );
   const isInSources = (name: string): boolean =>
     all.some(({ sources, configs }) =>

@@ -31,7 +31,7 @@ function functionsOf(holder: Holder): readonly string[] {
 
 /** `FILE:LINE` of the declaration, or only the file if none is recognised. It stands in where no stack names a line. */
 export function declarationOf({ file, name, path }: LocatedFunction): string {
-  const literal = name.replaceAll(/[^\w\s]/g, '\\$&');
+  const literal = RegExp.escape(name);
   const declaration = new RegExp(`(^|[{,.]|\\b(async|function|const|let) )\\s*['"]?${literal}['"]?\\s*[(:=]`);
   const index = readFileSync(path, 'utf8')
     .split('\n')

@@ -79,7 +79,7 @@ export async function reservePort(port: number): Promise<boolean> {
   }
 }
 
-/** Node 20 pads a name with zeros to the full 108 bytes and later versions do not, so they agree only on a full one. */
+/** Padded to the full 108 bytes, so that it is also the name that earlier releases of Ordeal reserve on Node 20. */
 function lockNameOf(port: number): string {
   return `\0ordeal-port-${port}`.padEnd(108, '\0');
 }

@@ -69,8 +69,7 @@ export async function runJob(
 ): Promise<JobEnd> {
   const node = job.name as NodeId;
   const { command, env, workingDirectory, output, timeoutMs, signal } = job;
-  let end: (outcome: JobEnd) => void = () => undefined;
-  const ended = new Promise<JobEnd>((resolve) => (end = resolve));
+  const { promise: ended, resolve: end } = Promise.withResolvers<JobEnd>();
   waiting.set(node, (exit) => end({ kind: 'exited', exit }));
   const onAbort = (): void => end({ kind: 'aborted' });
   const timer = setTimeout(() => end({ kind: 'timed-out' }), timeoutMs);

@@ -1,7 +1,7 @@
 /** Detects an overloaded machine during a measurement, from event loop delay and CPU time. */
 import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
-import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';
+import { monitorEventLoopDelay, type ELDHistogram } from 'node:perf_hooks';
 
 /** Machine load over the course of a measurement. */
 export interface MachineState {
@@ -35,7 +35,7 @@ export function isDisturbed(machine: MachineState, lagMs: number, quickMs: numbe
 }
 
 export class MachineWatch {
-  private readonly delays: IntervalHistogram = monitorEventLoopDelay({ resolution: resolutionMs });
+  private readonly delays: ELDHistogram = monitorEventLoopDelay({ resolution: resolutionMs });
   private before = processorTicks();
 
   start(): void {

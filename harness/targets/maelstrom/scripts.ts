@@ -22,7 +22,7 @@ export function commandFor(path: string): readonly string[] {
   return interpreter === undefined ? [path] : [interpreter, path];
 }
 
-/** Node 20 cannot run TypeScript, so it gets Ordeal's tsx. That dependency is optional; without it, Node looks for the user's. */
+/** Node alone only strips types, so it gets Ordeal's tsx. That dependency is optional; without it, Node looks for the user's. */
 function typeScriptLoader(): string {
   return orElse(() => pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href, 'tsx');
 }

@@ -1,6 +1,6 @@
 /**
  * Compiles tests against sources that contain every one of Stryker's mutants, each behind a switch. Only Stryker's
- * instrumenter is used, because the releases of its mocha runner that support Node 20 cannot load mocha 12.
+ * instrumenter is used.
  */
 import { Instrumenter } from '@stryker-mutator/instrumenter';
 import { cpSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -55,7 +55,7 @@ export async function buildMutants(area: Area, root: string): Promise<MutatedBui
     return { id, place, change: `${excerpt(original)} → ${excerpt(replacement)}` };
   });
   const entries = filesIn(area.tests);
-  // Through the link to node_modules, Node 20 can load a CommonJS package without its exports.
+  // Through the link to node_modules, Node can load a CommonJS package without its exports.
   const folder = realpathSync.native(await compiled({ entries, folders, root }));
   const compiledPath = (entry: string): string => join(folder, entry.replace(/\.ts$/, '.mjs'));
   return { mutants, stages: stagesOf(entries).map((stage) => stage.map(compiledPath)) };

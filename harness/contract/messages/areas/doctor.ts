@@ -52,10 +52,6 @@ export const doctorMessages = {
     en: () => 'nodes can be isolated from the rest of this machine',
     es: () => 'los nodos se pueden aislar del resto de esta máquina',
   }),
-  'doctor.old-node': entry<Texts<'version'>>({
-    en: ({ version }) => `install Node ${version} or newer`,
-    es: ({ version }) => `instala Node ${version} o posterior`,
-  }),
   'doctor.supported': entry({
     en: () => 'supported',
     es: () => 'compatible',

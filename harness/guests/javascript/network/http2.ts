@@ -23,7 +23,7 @@ type Bridge = RealSocket & { readonly stream: Duplex; doWrite: Call };
 /** Loaded on first use, because few programs need it. */
 const real = (): typeof Http2 => process.getBuiltinModule('node:http2');
 const addressFields = ['local', 'remote'].flatMap((end) => [`${end}Address`, `${end}Port`, `${end}Family`]);
-/** The limit on cancelled streams is a rate in real time. Node 20 ignores these options. */
+/** The limit on cancelled streams is a rate in real time. */
 const unlimitedResets = { streamResetBurst: 2 ** 30, streamResetRate: 2 ** 30 };
 const ignore = (): boolean => false;
 
@@ -121,7 +121,7 @@ function adoptSession(host: NetworkHost, session: Http2.Http2Session): void {
     const client = session as Http2.ClientHttp2Session;
     const request = client.request.bind(client);
     client.request = (...args) => {
-      tracer.pin(socket, tracer.request(args[0]?.[':path']));
+      tracer.pin(socket, tracer.request(pathIn(args[0])));
       return adoptStream(request(...args));
     };
   }
@@ -201,4 +201,10 @@ function withDate(headers: unknown, date: string): unknown {
   return list.some((name, at) => at % 2 === 0 && /^date$/i.test(String(name)))
     ? list
     : [...list, 'date', date];
+}
+
+/** A request's headers are an object, or a list in which names and values alternate. */
+function pathIn(headers: Http2.OutgoingHttpHeaders | readonly string[] = {}): unknown {
+  if (!Array.isArray(headers)) return (headers as Http2.OutgoingHttpHeaders | null)?.[':path'];
+  return headers.find((_, at) => at % 2 === 1 && headers[at - 1] === ':path');
 }

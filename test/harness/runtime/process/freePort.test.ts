@@ -28,7 +28,7 @@ describe('free ports', () => {
     });
 
   if (isLinux)
-    it('are reserved under the same name by every version of Node', async () => {
+    it('are reserved under the same name by every release', async () => {
       const name = `@ordeal-port-${await freePort()}`.padEnd(108, '@');
       assert.ok(readFileSync('/proc/net/unix', 'latin1').includes(` ${name}\n`));
     });
