@@ -83,9 +83,8 @@ function parsed({ name, text }: Source, root: Root): protobuf.IParserResult {
   try {
     return protobuf.parse(text, root, options);
   } catch (error) {
-    // The parser throws a TypeError at an unexpected end of file.
-    if (error instanceof TypeError) throw new ProtoError(message('proto-ends', { name }));
     const { message: complaint } = error as Error;
+    if (complaint.startsWith('illegal end of input')) throw new ProtoError(message('proto-ends', { name }));
     const [, what = complaint, line] = /^(.*?) \((?:.*, )?line (\d+)\)$/.exec(complaint) ?? [];
     throw new ProtoError(message('proto-syntax', { name, line: line ?? failingLine(text, complaint), what }));
   }

@@ -33,7 +33,7 @@ export function encodeMessage(type: Type, body: Json): Buffer {
 
 /** Decodes a message. Absent fields get their default values. */
 export function decodeMessage(type: Type, bytes: Uint8Array): Fields {
-  return fieldsOf(type, type.decode(bytes) as unknown as Record<string, unknown>, []);
+  return fieldsOf(type, type.decode(bytes), []);
 }
 
 /** The named field, or an error message that lists the valid field names. */

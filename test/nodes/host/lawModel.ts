@@ -7,7 +7,6 @@ import type { CoreInit, NodeModel, Route } from '../../../nodes/kernel/model.ts'
 import { Outbox } from '../../../nodes/kernel/outbox.ts';
 import type { Effects, NodeEvent, Now, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
 import { text, typed } from '../../../nodes/kernel/schemas.ts';
-import type { Json } from '../../../harness/base/json.ts';
 
 export type LawRequest =
   /** Persists the value, and responds with all values. */
@@ -177,7 +176,7 @@ const lawModelData: Omit<NodeModel<LawProtocol>, 'create'> = {
   messageSchemas: { told: typed('told', { value: text }) },
   claim: () => ({ guarantees: [], because: 'it claims nothing' }),
   carried: ({ request }) =>
-    request === undefined ? null : { method: 'POST', path: '/do', body: { ...request } as Json },
+    request === undefined ? null : { method: 'POST', path: '/do', body: { ...request } },
   onResponse: (_message, answer) => ({
     type: 'told',
     value: answer === null ? 'none' : `${answer.status} ${JSON.stringify(answer.body)}`,
