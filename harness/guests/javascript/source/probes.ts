@@ -60,7 +60,8 @@ const bundlerHelper = /^(__(name|commonJS|esm|export|reExport|toESM|publicField)
 
 /** In the order of their positions. Throws SyntaxError. */
 export function probesIn(code: string, startLine: number, register: Register): readonly Insertion[] {
-  const { program } = parse(code, { startLine, allowAwaitOutsideFunction: true, attachComment: false });
+  const start = { startLine, startColumn: 0, startIndex: 0 };
+  const { program } = parse(code, { ...start, allowAwaitOutsideFunction: true, attachComment: false });
   const finder = new Finder(register);
   finder.visit(program as unknown as Syntax, { name: '', line: 0, isAsync: false });
   return finder.insertions.sort((a, b) => a.line - b.line || a.column - b.column);
