@@ -28,10 +28,12 @@ export function processes(): readonly Process[] {
   return processIds()
     .sort((one, other) => one - other)
     .flatMap((pid) => {
-      const [, name, rest = ''] = /\((.*)\) (.*)/s.exec(read(`${pid}/stat`)) ?? [];
+      const [, threadName, rest = ''] = /\((.*)\) (.*)/s.exec(read(`${pid}/stat`)) ?? [];
       const fields = rest.split(' ');
       const [state, parent, , session] = fields;
-      if (name === undefined || state === 'Z') return [];
+      if (threadName === undefined || state === 'Z') return [];
+      // Node.js renames its main thread.
+      const name = /^(node-)?MainThread$/.test(threadName) ? 'node' : threadName;
       const startedMs = bootMs + tickMs * Number(fields[19]);
       const isBusy = state === 'R' || state === 'D';
       return [{ pid, name, parent: Number(parent), session: Number(session), isBusy, startedMs }];
