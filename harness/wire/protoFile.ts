@@ -22,6 +22,8 @@ const filesMax = 100;
 /** Longer files are not searched for the failing line. */
 const searchedLinesMax = 2000;
 const options = { keepCase: true };
+/** At the end of a file, the parser's token is null. */
+const endedEarly = /^illegal (end of input|[a-z ]*(name|type)) 'null'/;
 
 interface Source {
   /** Relative to the submission's folder. */
@@ -33,8 +35,10 @@ interface Source {
 export function readProto(folder: string, name: string): ProtoMethods {
   const root = new protobuf.Root();
   const sources = new Map<string, Source>();
+  const wellKnown = new Set<string>();
   read(join(folder, name), name);
   resolveTypes(root, [...sources.values()]);
+  sendDefaults(root);
   return new Map(
     servicesIn(root).flatMap((service) =>
       service.methodsArray.map((method) => [`/${service.fullName.slice(1)}/${method.name}`, method]),
@@ -49,8 +53,9 @@ export function readProto(folder: string, name: string): ProtoMethods {
     const { imports = [], weakImports = [] } = parsed(source, root);
     for (const importPath of [...imports, ...weakImports]) {
       const known = protobuf.common.get(importPath);
-      if (known !== null) root.addJSON(known.nested ?? {});
-      else read(...resolveImport(source, file, importPath));
+      if (known === null) read(...resolveImport(source, file, importPath));
+      else if (!wellKnown.has(importPath)) root.addJSON(known.nested ?? {});
+      if (known !== null) wellKnown.add(importPath);
     }
   }
 
@@ -84,7 +89,7 @@ function parsed({ name, text }: Source, root: Root): protobuf.IParserResult {
     return protobuf.parse(text, root, options);
   } catch (error) {
     const { message: complaint } = error as Error;
-    if (complaint.startsWith('illegal end of input')) throw new ProtoError(message('proto-ends', { name }));
+    if (endedEarly.test(complaint)) throw new ProtoError(message('proto-ends', { name }));
     const [, what = complaint, line] = /^(.*?) \((?:.*, )?line (\d+)\)$/.exec(complaint) ?? [];
     throw new ProtoError(message('proto-syntax', { name, line: line ?? failingLine(text, complaint), what }));
   }
@@ -121,6 +126,14 @@ function resolveTypes(root: Root, sources: readonly Source[]): void {
     const line = lineMentioning(source.text, missing);
     throw new ProtoError(message('no-type', { name: source.name, line, missing, hint }));
   }
+}
+
+/** A field that is given as 0, false or empty is written all the same. Stored runs depend on it: their hash covers the lengths of requests. */
+function sendDefaults(item: protobuf.ReflectionObject): void {
+  if (item instanceof protobuf.Type)
+    for (const field of item.fieldsArray)
+      if (!field.repeated && !field.map) Object.defineProperty(field, 'hasPresence', { value: true });
+  if (item instanceof protobuf.Namespace) item.nestedArray.forEach(sendDefaults);
 }
 
 function lineMentioning(text: string, word: string): number {

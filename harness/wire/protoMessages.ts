@@ -31,9 +31,11 @@ export function encodeMessage(type: Type, body: Json): Buffer {
   return Buffer.from(type.encode(type.fromObject(message as Record<string, unknown>)).finish());
 }
 
-/** Decodes a message. Absent fields get their default values. */
+/** Decodes a message. Absent fields get their default values. Throws if it is malformed. */
 export function decodeMessage(type: Type, bytes: Uint8Array): Fields {
-  return fieldsOf(type, type.decode(bytes), []);
+  const reader = protobuf.Reader.create(bytes);
+  reader.discardUnknown = false;
+  return fieldsOf(type, type.decode(reader), []);
 }
 
 /** The named field, or an error message that lists the valid field names. */
@@ -152,6 +154,7 @@ function valueOf(text: string): Json {
 }
 
 function fieldsOf(type: Type, message: Record<string, unknown>, outer: readonly Type[]): Fields {
+  requireKnownTypes(type, message);
   const types = [...outer, type];
   return Object.fromEntries(
     type.fieldsArray.map((field): [string, Json] => {
@@ -162,6 +165,17 @@ function fieldsOf(type: Type, message: Record<string, unknown>, outer: readonly 
       return [field.name, read(field, value, types)];
     }),
   );
+}
+
+/** A field that was sent with another type is set aside as unknown. Its default would be a value that the program never gave. */
+function requireKnownTypes(
+  type: Type,
+  { $unknowns = [] }: { readonly $unknowns?: readonly Uint8Array[] },
+): void {
+  for (const unknown of $unknowns) {
+    const field = type.fieldsById[protobuf.Reader.create(unknown).uint32() >>> 3];
+    if (field !== undefined) throw new RangeError(`${type.name}.${field.name} is no ${field.type}`);
+  }
 }
 
 function mapped(map: Record<string, unknown>, read: (item: unknown) => Json): Fields {

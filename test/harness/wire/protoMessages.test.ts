@@ -57,6 +57,30 @@ describe('a custom .proto', () => {
     });
   });
 
+  const methodWith = (fields: string) => {
+    save(`syntax = "proto3"; service Echo { rpc Say(M) returns (M); } message M { ${fields} }`);
+    return protoMethods(folder(), 'node.proto').get('/Echo/Say')!;
+  };
+
+  it('sends a default value that was given, and no other', () => {
+    const method = methodWith('int32 a = 1; string b = 2; bool c = 3; int32 d = 4;');
+    assert.equal(method.request({ a: 0, b: '', c: false }).toString('hex'), '080012001800');
+  });
+
+  it('skips an unknown field, but does not read one of another type as its default', () => {
+    const method = methodWith('int32 a = 1; M inner = 2;');
+    const decoded = (hex: string) => method.decodeResponse(Buffer.from(hex, 'hex'));
+    assert.deepEqual(decoded('08051a0161'), { a: 5, inner: null });
+    for (const hex of ['0a0161', '12030a0161']) assert.throws(() => decoded(hex), /M\.a is no int32/);
+  });
+
+  it('may import a well-known file from two of its own', () => {
+    const head = 'syntax = "proto3"; import "google/protobuf/empty.proto";';
+    save(`${head} message M { google.protobuf.Empty nothing = 1; }`, 'other.proto');
+    save(`${head} import "other.proto"; service S { rpc Get(google.protobuf.Empty) returns (M); }`);
+    assert.deepEqual([...readProto(folder(), 'node.proto').keys()], ['/S/Get']);
+  });
+
   it('reports values that a message cannot hold', () => {
     const fields = 'int32 a = 1; bool b = 2; Color c = 3; Inner d = 4; repeated int32 e = 5; uint64 f = 6;';
     const body = { a: 'k1', b: 1, c: 'GREEN', d: 'x', e: 1, f: -1, g: 1 };
@@ -101,6 +125,7 @@ describe('a custom .proto', () => {
       ['hello', /^node\.proto, line 1: illegal token 'hello'$/],
       [`${head}message A {\n  string a = 1\n}`, /^node\.proto, line 4: illegal token '\}'/],
       [`${head}message A {\n  string a = 1;\n`, /^node\.proto ends unexpectedly/],
+      [`${head}message`, /^node\.proto ends unexpectedly/],
       [`${head}message A {\n  string a = 1;\n  string b = 1;\n}`, /^node\.proto, line 4: duplicate id 1/],
       [`${head}${rpc('N')}`, /^node\.proto, line 3: there is no type N; did you mean M\?$/],
       [
