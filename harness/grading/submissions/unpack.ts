@@ -1,6 +1,6 @@
 /** Unpacks an untrusted archive, with size limits and without writing outside the target folder. */
 import { isUtf8 } from 'node:buffer';
-import { createWriteStream, existsSync, mkdirSync, statSync, symlinkSync } from 'node:fs';
+import { createWriteStream, existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
@@ -49,17 +49,19 @@ export async function unpack(archive: string, into: string, limits: Limits = new
   }
 }
 
+/** Gzip compresses at most 1,032 to 1, so even a file of zeros passes. `Limits` bounds what is written. */
+const tarOptions = { strict: true, maxDecompressionRatio: 1100 };
+
 /** Returns the symbolic links, which are created after all files are written. */
 async function unpackTar(archive: string, into: string, limits: Limits): Promise<readonly Link[]> {
   const links: Link[] = [];
-  const sizes = new Map<string, number>();
   const failures: unknown[] = [];
   await extract({
     file: archive,
     cwd: into,
-    strict: true,
+    ...tarOptions,
     preserveOwner: false,
-    filter: (path, entry) => {
+    filter: (_, entry) => {
       const size = entry.size ?? 0;
       try {
         if (failures.length === 0) limits.add(size);
@@ -71,22 +73,11 @@ async function unpackTar(archive: string, into: string, limits: Limits): Promise
       const type = 'type' in entry ? entry.type : 'File';
       if (type === 'SymbolicLink' && 'linkpath' in entry)
         links.push({ path: entry.path, target: entry.linkpath ?? '' });
-      const isFile = ['File', 'OldFile', 'ContiguousFile'].includes(type);
-      if (isFile) sizes.set(join(into, path), size);
-      return isFile || type === 'Directory';
+      return ['File', 'OldFile', 'ContiguousFile', 'Directory'].includes(type);
     },
   }).catch((error: unknown) => failures.push(error));
   if (failures.length > 0) throw failures[0];
-  for (const [path, size] of sizes) requireComplete(path, size);
   return links;
-}
-
-/** If the disk fills up during a file's last write, tar reports success and leaves the file short. */
-function requireComplete(path: string, size: number): void {
-  const found = statSync(path);
-  if (!found.isFile() || found.size >= size) return;
-  const message = `ENOSPC: only ${found.size} of ${size} bytes of ${path} were written`;
-  throw Object.assign(new Error(message), { code: 'ENOSPC' });
 }
 
 const zipOptions = { lazyEntries: true, decodeStrings: false };
@@ -111,7 +102,7 @@ export async function pathsInArchive(archive: string): Promise<readonly string[]
     if (paths.length < filesMax) paths.push(path);
   };
   if (!/\.zip$/i.test(archive)) {
-    await list({ file: archive, strict: true, onEntry: ({ path }) => add(path) });
+    await list({ file: archive, ...tarOptions, onEntry: ({ path }) => add(path) });
     return paths;
   }
   const zip = await openPromise(archive, zipOptions);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { create } from 'tar';
 import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
@@ -17,6 +17,21 @@ describe('a prepared submission', () => {
     await create({ file: path, cwd: place }, ['node.py']);
     const found = { name: 'ana', path, isArchive: true };
     assert.equal(basename((await prepareSubmission(found, undefined, join(place, 'out'))).folder), 'ana');
+  });
+
+  it('may contain a large file of zeros, such as a preallocated log', async () => {
+    const place = folder();
+    const size = 80 * 2 ** 20;
+    writeFileSync(join(place, 'node.py'), '');
+    writeFileSync(join(place, 'log'), Buffer.alloc(size));
+    const path = join(place, 'ana.tgz');
+    await create({ file: path, cwd: place, gzip: true }, ['log', 'node.py']);
+    const prepared = await prepareSubmission(
+      { name: 'ana', path, isArchive: true },
+      undefined,
+      join(place, 'out'),
+    );
+    assert.equal(statSync(join(prepared.folder, 'log')).size, size);
   });
 
   it('may contain several programs if the rubric is `course`', async () => {
