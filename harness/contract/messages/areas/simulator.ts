@@ -175,6 +175,10 @@ export const simulatorMessages = {
     es: ({ feature, command }) =>
       `sim no admite ${feature}. Prueba el programa con procesos reales:\n  ${command}`,
   }),
+  'other-node': entry<Texts<'version'>>({
+    en: ({ version }) => `the rubric's Node.js ${version}, which is not the one that runs Ordeal`,
+    es: ({ version }) => `el Node.js ${version} de la rúbrica, distinto del que ejecuta Ordeal aquí`,
+  }),
   'fell-back': entry<Texts<'feature'>>({
     en: ({ feature }) =>
       `fell back to simulating system calls (--native), which is slower and names no source lines, because of ${feature}`,

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { ProgramError } from '../../../../harness/contract/exit.ts';
 import type { ItemGrade, RubricItem } from '../../../../harness/contract/grading.ts';
 import { Refusal } from '../../../../harness/engine/refusal.ts';
+import { FailedProgram } from '../../../../harness/grading/blame/failedProgram.ts';
+import { withTemporaryFolder } from '../../../../harness/runtime/temporaryFolder.ts';
 import { durable, item, lineOf } from '../items.ts';
-import { gradeWith, recorded, type RealResult, type Simulate } from './givenResults.ts';
+import { gradeIn, gradeWith, recorded, runnersOf, type RealResult, type Simulate } from './givenResults.ts';
 
 const correct = recorded('correct');
 const stale = recorded('stale');
@@ -116,6 +118,19 @@ describe('the grade of a directed test', () => {
     const { whyNative, repeat } = grade!.trials[0]!;
     assert.equal(whyNative, 'fs.watch');
     assert.match(repeat, / --native /);
+  });
+
+  it("is found in the native guest if the rubric states another Node.js than Ordeal's", async () => {
+    const isNativeWith = (version: string, isStated: boolean) =>
+      withTemporaryFolder('ordeal-test-', async (folder) => {
+        const tools = [{ name: 'node', version, description: version, isStated }] as const;
+        const equipped = { program: new FailedProgram(folder, {}), tools };
+        const [grade] = await gradeIn(folder, { items: [durable] }, runnersOf(correct, held, held), equipped);
+        return grade!.trials[0]!.repeat.includes(' --native');
+      });
+    assert.equal(await isNativeWith('20.19.0', true), true);
+    assert.equal(await isNativeWith('20.19.0', false), false);
+    assert.equal(await isNativeWith(process.versions.node, true), false);
   });
 
   it('has the measured pace in its command, unless that is ordinary', async () => {

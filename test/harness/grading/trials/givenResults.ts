@@ -5,6 +5,7 @@ import type { GradedTrial, ItemGrade, Rubric } from '../../../../harness/contrac
 import { withDefaults } from '../../../../harness/campaign/campaign.ts';
 import { stageTeacherFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { findingOf, type SimFinding, type SimTask } from '../../../../harness/grading/simulation/tasks.ts';
+import type { EquippedProgram } from '../../../../harness/grading/toolchain/tools.ts';
 import { Journal } from '../../../../harness/grading/trials/journal.ts';
 import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
 import { planItem } from '../../../../harness/grading/trials/planItem.ts';
@@ -65,6 +66,7 @@ export async function gradeIn(
   folder: string,
   fields: Omit<Rubric, 'title'>,
   runners: Runners,
+  equipped?: EquippedProgram,
 ): Promise<readonly ItemGrade[]> {
   const manifest = { name: 'ana', model: 'raft', run: ['node', 'node.mjs', '{port}', '{peers}'] };
   writeFileSync(join(folder, 'submission.json'), JSON.stringify(manifest));
@@ -82,7 +84,7 @@ export async function gradeIn(
     runners,
     plan(given, crashes) {
       const { item, ...plan } = planItem({ folder, rubric, teacher }, given, 'links', crashes);
-      return { ...plan, trials: trialsOf(rubric, item), identity: [] };
+      return { ...plan, trials: trialsOf(rubric, item), identity: [], equipped };
     },
   }).finally(() => journal.close());
   return grades!;
