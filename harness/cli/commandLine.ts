@@ -71,7 +71,7 @@ function withExcess(text: string, { args, registeredArguments }: Command): strin
     ? 'This command takes no path; jepsen, sim, bench and grade run your program'
     : 'Write lists without spaces, as in a,b';
   return text.replace(
-    /too many arguments\..*/,
+    /too many arguments\..*\S/s,
     () => `too many arguments: '${excess}' is not the value of any flag. ${advice}`,
   );
 }

@@ -53,7 +53,7 @@ export class RealTime {
     const isNear = this.isExact && waitMs < lateMs + 1;
     if (isNear) this.shortSleep = setImmediate(() => this.sleepBriefly());
     else {
-      const timerMs = this.isExact ? Math.floor(waitMs - lateMs) : Math.ceil(waitMs);
+      const timerMs = this.isExact ? Math.floor(waitMs - lateMs) : Math.max(0, Math.ceil(waitMs));
       this.timer = setTimeout(() => this.now(), Math.min(timerMs, timerMsMax));
     }
   }
