@@ -55,7 +55,8 @@ export function guestOf(
     run() {
       const main = script.runInContext(realm.global) as Main;
       const start = (): Promise<void> => main(require, environment.commonJs);
-      // Node evaluates an ES module in a promise job, so its promises settle before its first `nextTick`.
+      // Node evaluates an ES module in a promise job, so its promises settle before its first `nextTick`. Releases after
+      // 26.10 may skip that job if there is no top-level await. It stays here, so that a seed's run does not depend on the release.
       const running = isModule ? Promise.resolve().then(start) : start();
       running.catch((error: unknown) => uncaught(error, 'uncaughtException'));
     },

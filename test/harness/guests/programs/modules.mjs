@@ -16,3 +16,5 @@ console.log('a CommonJS file is not', sloppy);
 
 process.nextTick(() => console.log('done'));
 void Promise.resolve().then(() => console.log('in a module, promises precede the first tick'));
+// Without a top-level await, the order of those two lines depends on the release of Node 26.
+await Promise.resolve();
