@@ -18,12 +18,14 @@ export function grpcEndpoint(http: HttpServer, model: ServedModel, handle: Handl
   const grpc = createGrpcServer(model, handle);
   const injector = grpc.createConnectionInjector(credentials);
   const sockets = new Set<Socket>();
+  const grpcSockets = new WeakSet<Socket>();
   const listener = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: false }, (socket) => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket));
     detectProtocol(socket, (isHttp2) => {
-      if (isHttp2) injector.injectConnection(socket);
-      else http.emit('connection', socket);
+      if (!isHttp2) return void http.emit('connection', socket);
+      grpcSockets.add(socket);
+      injector.injectConnection(socket);
     });
   });
   const destroy = (): void => {
@@ -34,11 +36,18 @@ export function grpcEndpoint(http: HttpServer, model: ServedModel, handle: Handl
   const end = async (): Promise<void> => {
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<void>((resolve) => (timer = setTimeout(resolve, shutdownTimeoutMs)));
-    await Promise.race([timeout, new Promise<void>((resolve) => grpc.tryShutdown(() => resolve()))]);
+    const closing = [...sockets].filter((socket) => grpcSockets.has(socket)).map(closed);
+    // Its callback comes before the last responses are sent, since Node closes the sessions together with their server.
+    grpc.tryShutdown(() => undefined);
+    await Promise.race([timeout, Promise.all(closing)]);
     clearTimeout(timer);
     destroy();
   };
   return { listener, end, destroy };
+}
+
+function closed(socket: Socket): Promise<unknown> {
+  return new Promise((resolve) => socket.once('close', resolve));
 }
 
 /** Peeks at the first bytes of a connection. */
