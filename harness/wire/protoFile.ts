@@ -23,7 +23,7 @@ const filesMax = 100;
 const searchedLinesMax = 2000;
 const options = { keepCase: true };
 /** At the end of a file, the parser's token is null. */
-const endedEarly = /^illegal (end of input|[a-z ]*(name|type)) 'null'/;
+const endedEarly = /^illegal (end of input|[a-z ]*name) 'null'/;
 
 interface Source {
   /** Relative to the submission's folder. */

@@ -176,8 +176,8 @@ export const simulatorMessages = {
       `sim no admite ${feature}. Prueba el programa con procesos reales:\n  ${command}`,
   }),
   'other-node': entry<Texts<'version'>>({
-    en: ({ version }) => `the rubric's Node.js ${version}, which is not the one that runs Ordeal`,
-    es: ({ version }) => `el Node.js ${version} de la rúbrica, distinto del que ejecuta Ordeal aquí`,
+    en: ({ version }) => `the rubric's Node.js ${version}`,
+    es: ({ version }) => `el Node.js ${version} de la rúbrica`,
   }),
   'fell-back': entry<Texts<'feature'>>({
     en: ({ feature }) =>

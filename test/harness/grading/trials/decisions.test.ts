@@ -120,17 +120,19 @@ describe('the grade of a directed test', () => {
     assert.match(repeat, / --native /);
   });
 
-  it("is found in the native guest if the rubric states another Node.js than Ordeal's", async () => {
-    const isNativeWith = (version: string, isStated: boolean) =>
+  it("comes from the native guest if the rubric states another Node.js than Ordeal's", async () => {
+    const gradedOn = (version: string, isStated: boolean, simulate = correct) =>
       withTemporaryFolder('ordeal-test-', async (folder) => {
         const tools = [{ name: 'node', version, description: version, isStated }] as const;
-        const equipped = { program: new FailedProgram(folder, {}), tools };
-        const [grade] = await gradeIn(folder, { items: [durable] }, runnersOf(correct, held, held), equipped);
-        return grade!.trials[0]!.repeat.includes(' --native');
+        const equipped = { program: new FailedProgram(folder, { run: ['node', 'node.mjs'] }), tools };
+        const runners = runnersOf(simulate, held, held);
+        const [grade] = await gradeIn(folder, { runtime: 'sim', items: [durable] }, runners, equipped);
+        return [grade!.status, grade!.trials[0]!.repeat.includes(' --native')];
       });
-    assert.equal(await isNativeWith('20.19.0', true), true);
-    assert.equal(await isNativeWith('20.19.0', false), false);
-    assert.equal(await isNativeWith(process.versions.node, true), false);
+    assert.deepEqual(await gradedOn('20.19.0', true), ['passed', true]);
+    assert.deepEqual(await gradedOn('20.19.0', true, diesWith('it cannot start')), ['withheld', true]);
+    assert.deepEqual(await gradedOn('20.19.0', false), ['passed', false]);
+    assert.deepEqual(await gradedOn(process.versions.node, true), ['passed', false]);
   });
 
   it('has the measured pace in its command, unless that is ordinary', async () => {
