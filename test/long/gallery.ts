@@ -110,8 +110,8 @@ function simulateWith(version: string, file: string, count: number): Promise<Sim
 }
 
 /** Each row of the table is found by its command, and all but lowdb's also without Ordeal. */
-const currentReleases: Unit = {
-  name: 'gallery: current releases',
+const recentReleases: Unit = {
+  name: 'gallery: recent releases',
   seconds: 150,
   cores: 1,
   run: () =>
@@ -146,5 +146,5 @@ if (entries.length + libraries.length !== testFiles.length)
   throw new Error('each test of the gallery needs a row with its fix, or a command followed by "Fix: `…`"');
 
 // One at a time: side by side, each file would compile the library and start a loader, within the others' deadlines.
-export const galleryUnits: Unit[] = [currentReleases, ...libraries.map(libraryUnit)];
+export const galleryUnits: Unit[] = [recentReleases, ...libraries.map(libraryUnit)];
 for (const one of entries) galleryUnits.push(...serverUnits(one, await missingServers(one[1]!)));
