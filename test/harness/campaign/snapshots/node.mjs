@@ -1,5 +1,5 @@
 // A Raft with snapshots. MISTAKE plants one mistake; SNAPSHOT is the number of entries between snapshots.
-// With SHOWS_LOG, its state has the log.
+// With SHOWS_LOG, its state has the log. BUSY is the number of idle steps that each rejection costs, in real time.
 import dgram from 'node:dgram';
 import fs from 'node:fs';
 import http from 'node:http';
@@ -10,7 +10,7 @@ const places = process.argv[3].split(',').map((place) => {
   const [port, host = '127.0.0.1'] = place.split(':').reverse();
   return [Number(port), host];
 });
-const { MISTAKE, SHOWS_LOG, SNAPSHOT = 8 } = process.env;
+const { BUSY = 0, MISTAKE, SHOWS_LOG, SNAPSHOT = 8 } = process.env;
 const peers = places.map((_, at) => at + 1).filter((id) => id !== me);
 // `log` holds the entries after index `base`.
 const s = fs.existsSync(file)
@@ -133,6 +133,7 @@ const handlers = {
       commitTo(index);
   },
   reject({ from, index }) {
+    for (let left = Number(BUSY); left > 0; left--);
     if (role === 'leader') next[from] = Math.max(match[from], index) + 1;
   },
 };
