@@ -100,8 +100,9 @@ export function imageToolchain({
 }
 
 function systemLines({ apt = [], dnf = [], pip = [] }: Packages): readonly string[] {
-  const forApt = ['libc6-dev', ...(pip.length > 0 ? ['python3-venv'] : []), ...apt];
-  const forDnf = ['glibc-devel', 'tar', 'xz', 'util-linux', 'shadow-utils', ...dnf];
+  // The official builds of Node.js need libatomic.
+  const forApt = ['libc6-dev', 'libatomic1', ...(pip.length > 0 ? ['python3-venv'] : []), ...apt];
+  const forDnf = ['glibc-devel', 'libatomic', 'tar', 'xz', 'util-linux', 'shadow-utils', ...dnf];
   return [
     `packages='${standardPackages}'`,
     'if command -v apt-get >/dev/null; then',

@@ -68,7 +68,7 @@ describe('results for Gradescope', () => {
       const printed = execFileSync('bash', ['-c', ['PATH=', ...stubs, script].join('\n')], {
         encoding: 'utf8',
       });
-      assert.match(printed, new RegExp(`^${manager} install -y nodejs .* libfaketime`, 'm'));
+      assert.match(printed, new RegExp(`^${manager} install -y nodejs .* libfaketime .* libatomic`, 'm'));
     }
   });
 
