@@ -125,6 +125,7 @@ describe('a custom .proto', () => {
       ['hello', /^node\.proto, line 1: illegal token 'hello'$/],
       [`${head}message A {\n  string a = 1\n}`, /^node\.proto, line 4: illegal token '\}'/],
       [`${head}message A {\n  string a = 1;\n`, /^node\.proto ends unexpectedly/],
+      [`${head}message A { map<null, string> a = 1; }`, /^node\.proto, line 2: illegal type 'null'/],
       [`${head}message`, /^node\.proto ends unexpectedly/],
       [`${head}message A {\n  string a = 1;\n  string b = 1;\n}`, /^node\.proto, line 4: duplicate id 1/],
       [`${head}${rpc('N')}`, /^node\.proto, line 3: there is no type N; did you mean M\?$/],
