@@ -111,7 +111,7 @@ describe('laggards', () => {
       const onSlowSeed = (status: Phrase): void => {
         if (inEnglish(status).includes('to accept a write')) stop.abort();
       };
-      // A seed says what it is doing once a second of real time, so the wait must last several on any machine.
+      // A seed says what it is doing once a second of real time, so the program computes while it waits.
       const env = { MISTAKE: 'stale-tail-kept', SNAPSHOT: '50', BUSY: '50000000' };
       const { caveats } = await run(env, 1, false, { onSlowSeed, signal: stop.signal });
       assert.match(caveats.join(), /^interrupted in seed 1, at .* to accept a write$/);
