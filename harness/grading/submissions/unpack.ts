@@ -1,6 +1,6 @@
 /** Unpacks an untrusted archive, with size limits and without writing outside the target folder. */
 import { isUtf8 } from 'node:buffer';
-import { createWriteStream, existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { copyFileSync, createWriteStream, existsSync, mkdirSync, statSync, symlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
@@ -25,6 +25,11 @@ export class Limits {
 
   add(size: number): void {
     this.files += 1;
+    this.addBytes(size);
+  }
+
+  /** For an entry that has been counted without its size. */
+  addBytes(size: number): void {
     this.bytes += size;
     if (this.files > filesMax || this.bytes > bytesMax)
       throw new BadArchive(message('archive-too-large', { filesMax }));
@@ -55,6 +60,7 @@ const tarOptions = { strict: true, maxDecompressionRatio: 1100 };
 /** Returns the symbolic links, which are created after all files are written. */
 async function unpackTar(archive: string, into: string, limits: Limits): Promise<readonly Link[]> {
   const links: Link[] = [];
+  const hardLinks: Link[] = [];
   const failures: unknown[] = [];
   await extract({
     file: archive,
@@ -62,22 +68,58 @@ async function unpackTar(archive: string, into: string, limits: Limits): Promise
     ...tarOptions,
     preserveOwner: false,
     filter: (_, entry) => {
-      const size = entry.size ?? 0;
+      const type = 'type' in entry ? entry.type : 'File';
       try {
-        if (failures.length === 0) limits.add(size);
+        if (failures.length === 0) limits.add(entry.size ?? 0);
       } catch (error) {
         // Thrown from here, it would end the whole process.
         failures.push(error);
       }
       if (failures.length > 0) return false;
-      const type = 'type' in entry ? entry.type : 'File';
-      if (type === 'SymbolicLink' && 'linkpath' in entry)
-        links.push({ path: entry.path, target: entry.linkpath ?? '' });
+      if ('linkpath' in entry) {
+        const link = { path: entry.path, target: entry.linkpath ?? '' };
+        if (type === 'SymbolicLink') links.push(link);
+        if (type === 'Link') hardLinks.push(link);
+      }
       return ['File', 'OldFile', 'ContiguousFile', 'Directory'].includes(type);
     },
   }).catch((error: unknown) => failures.push(error));
   if (failures.length > 0) throw failures[0];
-  return links;
+  return [...links, ...copyHardLinks(into, hardLinks, links, limits)];
+}
+
+/**
+ * A tar archive stores a file with several names once. Each further name gets a copy, whose size counts towards the limits.
+ * Returns the further names of symbolic links. None of those exists yet, so a path inside `into` cannot lead out of it.
+ */
+function copyHardLinks(
+  into: string,
+  hardLinks: readonly Link[],
+  symbolicLinks: readonly Link[],
+  limits: Limits,
+): readonly Link[] {
+  const symbolicTargets = new Map(symbolicLinks.map(({ path, target }) => [resolve(into, path), target]));
+  const furtherLinks: Link[] = [];
+  for (const { path, target } of hardLinks) {
+    const copy = resolve(into, path);
+    const original = resolve(into, target);
+    // GNU tar writes such a link for a file that its command line names twice.
+    if (copy === original) continue;
+
+    const symbolicTarget = symbolicTargets.get(original);
+    if (symbolicTarget !== undefined) {
+      furtherLinks.push({ path, target: symbolicTarget });
+      continue;
+    }
+
+    const isInside = contains(into, copy) && contains(into, original);
+    const stats = isInside ? statSync(original, { throwIfNoEntry: false }) : undefined;
+    if (!stats?.isFile()) throw new BadArchive(message('invalid-link', { name: path }));
+    limits.addBytes(stats.size);
+    mkdirSync(dirname(copy), { recursive: true });
+    copyFileSync(original, copy);
+  }
+  return furtherLinks;
 }
 
 const zipOptions = { lazyEntries: true, decodeStrings: false };

@@ -124,8 +124,8 @@ export const gradingMessages = {
     es: ({ error }) => `no se puede descomprimir el archivo: ${error}`,
   }),
   'invalid-link': entry<Texts<'name'>>({
-    en: ({ name }) => `${name} is not a valid symbolic link`,
-    es: ({ name }) => `${name} no es un enlace simbólico válido`,
+    en: ({ name }) => `${name} is not a valid link`,
+    es: ({ name }) => `${name} no es un enlace válido`,
   }),
   'rubric-conflict': entry<Texts<'nodes' | 'model' | 'named' | 'problems'>>({
     en: ({ nodes, model, named, problems }) =>
