@@ -11,7 +11,7 @@ import type { LeftOver } from '../../contract/grading.ts';
 import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { compareNames } from '../../text/nameOrder.ts';
 import { isMachineError } from '../machineFailure.ts';
-import { stemOf } from './archives.ts';
+import { listingOf, stemOf } from './archives.ts';
 import { discoverSubmissions, isClass, withUniqueNames, type SubmissionSource } from './discover.ts';
 import { archiveExtension, isFolder, withoutWrappers } from './folders.ts';
 import { isExport, metadataName, submittersByPath } from './gradescopeExport.ts';
@@ -173,6 +173,9 @@ async function openIfClass(
   } catch (error) {
     // A single program is withheld if unpacking fails again. A class must not be mistaken for one.
     if (!(error instanceof BadArchive) && !(await holdsOneProgram(path, layout))) throw error;
+    const { programs, hasArchives } = await listingOf(path, layout);
+    if (hasArchives || programs > Math.max(1, layout.programs.length))
+      throw new UsageError(message('unpack-yourself', { path, error: phraseOfError(error) }));
   }
   rmSync(folderFor(path, scratch), { recursive: true, force: true });
   return undefined;

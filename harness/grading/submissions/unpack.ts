@@ -1,10 +1,10 @@
 /** Unpacks an untrusted archive, with size limits and without writing outside the target folder. */
 import { isUtf8 } from 'node:buffer';
-import { copyFileSync, createWriteStream, existsSync, mkdirSync, statSync, symlinkSync } from 'node:fs';
+import { createWriteStream, existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { extract, list } from 'tar';
+import { extract, list, type ReadEntry } from 'tar';
 import { getFileNameLowLevel, openPromise, validateFileName, type Entry, type ZipFile } from 'yauzl';
 import { CodedError } from '../../contract/exit.ts';
 import { message, phraseOfError } from '../../contract/messages/index.ts';
@@ -25,11 +25,6 @@ export class Limits {
 
   add(size: number): void {
     this.files += 1;
-    this.addBytes(size);
-  }
-
-  /** For an entry that has been counted without its size. */
-  addBytes(size: number): void {
     this.bytes += size;
     if (this.files > filesMax || this.bytes > bytesMax)
       throw new BadArchive(message('archive-too-large', { filesMax }));
@@ -57,69 +52,48 @@ export async function unpack(archive: string, into: string, limits: Limits = new
 /** Gzip compresses at most 1,032 to 1, so even a file of zeros passes. `Limits` bounds what is written. */
 const tarOptions = { strict: true, maxDecompressionRatio: 1100 };
 
+const extractedTypes = ['File', 'OldFile', 'ContiguousFile', 'Directory'];
+
 /** Returns the symbolic links, which are created after all files are written. */
 async function unpackTar(archive: string, into: string, limits: Limits): Promise<readonly Link[]> {
-  const links: Link[] = [];
-  const hardLinks: Link[] = [];
+  /** The files and symbolic links so far, by path. A hard link is the same as the path that it names. */
+  const contents = new Map<string, Pick<ReadEntry, 'type' | 'size' | 'linkpath'>>();
   const failures: unknown[] = [];
+
+  function shouldExtract(entry: ReadEntry): boolean {
+    const path = resolve(into, entry.path);
+    const source = entry.type === 'Link' ? resolve(into, entry.linkpath ?? '') : undefined;
+    const content = source === undefined ? entry : contents.get(source);
+    if (content === undefined) throw new BadArchive(message('invalid-link', { name: entry.path }));
+    const { type, size, linkpath = '' } = content;
+    // A hard link counts with the size of its file, since each copy of the submission needs that space.
+    limits.add(size);
+    if (type === 'Directory') contents.delete(path);
+    else contents.set(path, { type, size, linkpath });
+    // GNU tar links a file to itself if its command line names it twice.
+    return source !== path && extractedTypes.includes(type);
+  }
+
   await extract({
     file: archive,
     cwd: into,
     ...tarOptions,
     preserveOwner: false,
     filter: (_, entry) => {
-      const type = 'type' in entry ? entry.type : 'File';
       try {
-        if (failures.length === 0) limits.add(entry.size ?? 0);
+        return failures.length === 0 && shouldExtract(entry);
       } catch (error) {
         // Thrown from here, it would end the whole process.
         failures.push(error);
+        return false;
       }
-      if (failures.length > 0) return false;
-      if ('linkpath' in entry) {
-        const link = { path: entry.path, target: entry.linkpath ?? '' };
-        if (type === 'SymbolicLink') links.push(link);
-        if (type === 'Link') hardLinks.push(link);
-      }
-      return ['File', 'OldFile', 'ContiguousFile', 'Directory'].includes(type);
     },
   }).catch((error: unknown) => failures.push(error));
   if (failures.length > 0) throw failures[0];
-  return [...links, ...copyHardLinks(into, hardLinks, links, limits)];
-}
 
-/**
- * A tar archive stores a file with several names once. Each further name gets a copy, whose size counts towards the limits.
- * Returns the further names of symbolic links. None of those exists yet, so a path inside `into` cannot lead out of it.
- */
-function copyHardLinks(
-  into: string,
-  hardLinks: readonly Link[],
-  symbolicLinks: readonly Link[],
-  limits: Limits,
-): readonly Link[] {
-  const symbolicTargets = new Map(symbolicLinks.map(({ path, target }) => [resolve(into, path), target]));
-  const furtherLinks: Link[] = [];
-  for (const { path, target } of hardLinks) {
-    const copy = resolve(into, path);
-    const original = resolve(into, target);
-    // GNU tar writes such a link for a file that its command line names twice.
-    if (copy === original) continue;
-
-    const symbolicTarget = symbolicTargets.get(original);
-    if (symbolicTarget !== undefined) {
-      furtherLinks.push({ path, target: symbolicTarget });
-      continue;
-    }
-
-    const isInside = contains(into, copy) && contains(into, original);
-    const stats = isInside ? statSync(original, { throwIfNoEntry: false }) : undefined;
-    if (!stats?.isFile()) throw new BadArchive(message('invalid-link', { name: path }));
-    limits.addBytes(stats.size);
-    mkdirSync(dirname(copy), { recursive: true });
-    copyFileSync(original, copy);
-  }
-  return furtherLinks;
+  return [...contents]
+    .filter(([, { type }]) => type === 'SymbolicLink')
+    .map(([path, { linkpath = '' }]) => ({ path, target: linkpath }));
 }
 
 const zipOptions = { lazyEntries: true, decodeStrings: false };

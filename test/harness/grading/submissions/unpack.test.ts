@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Header, type HeaderData } from 'tar';
+import { findSubmissions } from '../../../../harness/grading/submissions/classDownload.ts';
+import { layoutOf } from '../../../../harness/grading/submissions/layout.ts';
 import { Limits, unpack } from '../../../../harness/grading/submissions/unpack.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -15,6 +17,7 @@ function entry(fields: HeaderData, content = '') {
   return Buffer.concat([header.block!, body]);
 }
 
+const tarOf = (entries: readonly Buffer[]) => Buffer.concat([...entries, Buffer.alloc(2 * blockBytes)]);
 const program = entry({ type: 'File', path: './old/node.py' }, 'print(1)');
 const hardLink = (path: string, linkpath: string) => entry({ type: 'Link', path, linkpath });
 
@@ -24,11 +27,11 @@ describe('a hard link in a tar archive', () => {
 
   function unpackEntries(entries: readonly Buffer[], limits?: Limits) {
     const archive = join(folder(), 'ana.tar');
-    writeFileSync(archive, Buffer.concat([...entries, Buffer.alloc(2 * blockBytes)]));
+    writeFileSync(archive, tarOf(entries));
     return unpack(archive, unpacked('.'), limits);
   }
 
-  it('becomes a copy of its file, with the same mode', async () => {
+  it('has the content and the mode of its file', async () => {
     await unpackEntries([program, hardLink('./new/node.py', './old/node.py')]);
     assert.equal(readFileSync(unpacked('new/node.py'), 'utf8'), 'print(1)');
     assert.equal(statSync(unpacked('new/node.py')).mode, statSync(unpacked('old/node.py')).mode);
@@ -39,10 +42,27 @@ describe('a hard link in a tar archive', () => {
     assert.equal(readFileSync(unpacked('old/node.py'), 'utf8'), 'print(1)');
   });
 
-  it('to a symbolic link becomes one too', async () => {
-    const symbolic = entry({ type: 'SymbolicLink', path: 'one', linkpath: 'old/node.py' });
-    await unpackEntries([program, symbolic, hardLink('other', 'one')]);
-    assert.equal(readlinkSync(unpacked('other')), 'old/node.py');
+  for (const [replaced, expected] of [
+    ['old/node.py', ['print(2)', 'print(1)']],
+    ['node.py', ['print(1)', 'print(2)']],
+  ] as const)
+    it(`is parted from its file by a later entry for ${replaced}`, async () => {
+      const later = entry({ type: 'File', path: replaced }, 'print(2)');
+      await unpackEntries([program, hardLink('node.py', 'old/node.py'), later]);
+      const texts = ['old/node.py', 'node.py'].map((name) => readFileSync(unpacked(name), 'utf8'));
+      assert.deepEqual(texts, expected);
+    });
+
+  it('to a read-only file may be listed twice', async () => {
+    const readOnly = entry({ type: 'File', path: 'one', mode: 0o444 }, 'text');
+    await unpackEntries([readOnly, hardLink('other', 'one'), hardLink('other', 'one')]);
+    assert.equal(readFileSync(unpacked('other'), 'utf8'), 'text');
+  });
+
+  it('to a symbolic link becomes one too, even if it dangles and is listed twice', async () => {
+    const symbolic = entry({ type: 'SymbolicLink', path: 'one', linkpath: 'absent' });
+    await unpackEntries([symbolic, hardLink('other', 'one'), hardLink('other', 'one')]);
+    assert.equal(readlinkSync(unpacked('other')), 'absent');
   });
 
   it('counts with the size of its file towards the limit', async () => {
@@ -51,20 +71,44 @@ describe('a hard link in a tar archive', () => {
     await assert.rejects(unpackEntries([program, hardLink('node.py', 'old/node.py')], limits), /2 GiB/);
   });
 
-  for (const [path, target] of [
-    ['node.py', 'absent.py'],
-    ['node.py', 'old'],
-    ['node.py', '../rubric.yaml'],
-    ['node.py', 'up/rubric.yaml'],
-    ['../node.py', 'old/node.py'],
+  for (const [path, target, reason] of [
+    ['node.py', 'absent.py', /node\.py is not a valid link/],
+    ['node.py', 'old', /node\.py is not a valid link/],
+    ['node.py', '../rubric.yaml', /node\.py is not a valid link/],
+    ['node.py', 'up/rubric.yaml', /node\.py is not a valid link/],
+    ['../node.py', 'old/node.py', /path contains '\.\.'/],
   ] as const)
     it(`is rejected from ${path} to ${target}`, async () => {
       writeFileSync(join(folder(), 'rubric.yaml'), 'hidden');
       const up = entry({ type: 'SymbolicLink', path: 'up', linkpath: '..' });
-      await assert.rejects(unpackEntries([program, up, hardLink(path, target)]), {
+      const old = entry({ type: 'Directory', path: 'old' });
+      await assert.rejects(unpackEntries([old, program, up, hardLink(path, target)]), {
         name: 'BadArchive',
-        message: `${path} is not a valid link`,
+        message: reason,
       });
       assert.deepEqual(readdirSync(folder()).sort(), ['ana.tar', 'into', 'rubric.yaml']);
     });
+});
+
+describe('an archive that cannot be unpacked', () => {
+  const folder = temporaryFolder();
+  const manifestsIn = (folders: readonly string[]) => folders.map((name) => `${name}/submission.json`);
+
+  function submissionsIn(files: readonly string[], programs: readonly string[] = []) {
+    const archive = join(folder(), 'lab.tar');
+    const entries = files.map((path) => entry({ type: 'File', path }, '{}'));
+    writeFileSync(archive, tarOf([...entries, hardLink('lib.py', 'absent.py')]));
+    return findSubmissions([archive], { layout: layoutOf(programs), out: join(folder(), 'out') });
+  }
+
+  it('is not taken for one submission if it lists a class', async () => {
+    for (const files of [manifestsIn(['ana', 'bo']), ['ana.zip', 'bo.zip']])
+      await assert.rejects(submissionsIn(files), /lib\.py is not a valid link\. Unpack it yourself/);
+  });
+
+  it('is one submission if it lists no more programs than a student hands in', async () => {
+    const units = ['quorum', 'counter'];
+    assert.equal((await submissionsIn(manifestsIn(['ana']))).submissions.length, 1);
+    assert.equal((await submissionsIn(manifestsIn(units), units)).submissions.length, 1);
+  });
 });
