@@ -6,7 +6,7 @@
  * Clients see some bugs only if faults come in a certain order. The files in schedules/ are for eight-second runs:
  * - bridged: two nodes are connected only through a third, so a write overtakes its dependency
  * - deposed: successive leaders are partitioned and return with uncommitted writes
- * - doubled: messages are duplicated during a partition
+ * - doubled: every message is duplicated, also during a partition
  * - hints-lost: the node holding an isolated node's hints dies
  * - lagging: a lagging node returns as the leader dies
  * - late-acknowledgements: a paused leader resumes, deposed, and receives old acknowledgements
@@ -14,7 +14,9 @@
  * - one-remembers: all nodes but one restart. That one is paused, so it cannot tell them which sequence numbers they have used
  * - overtaken: reordered messages arrive after the leader dies
  * - promise-forgotten: a new leader is partitioned before its first message, then all nodes restart
- * - slow-cut-drop, slow-then-cut: messages in flight are dropped, or delayed, as the leader is partitioned
+ * - slow-cut-drop: messages in flight are dropped as the leader is partitioned
+ * - slow-in-then-out: messages to the leader are delayed, and later its own too. It is deposed while old acknowledgements still arrive.
+ *   The delay is below the second after which a node gives up a request to a peer
  * - straddled: partitions fall between the two phases of a write
  * - two-removed: a leader in the minority is asked to remove two members
  * - unheard-commits: the leader dies; one follower lacks the last entries, the other their commit
@@ -76,7 +78,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
     ),
     'stale-leader-read': found('--set checkQuorum=off --faults partition'),
     'read-confirmed-by-old-acks': found(
-      '--set checkQuorum=off --schedule test/long/schedules/slow-then-cut.json',
+      '--nodes 3 --rate 300 --concurrency 60 --set firstLeader=n1 --set electionTimeoutMs=150 --set checkQuorum=off --schedule test/long/schedules/slow-in-then-out.json',
     ),
     'read-before-own-term-commit': found(
       '--nodes 3 --rate 300 --concurrency 60 --schedule test/long/schedules/unheard-commits.json',
@@ -153,7 +155,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
     'quorum-of-live-nodes': found('--faults partition --fault-interval 1'),
     'definite-error-after-write': found('--set r=2 --set w=2 --faults partition --fault-interval 1'),
     'counts-same-replica-twice': found(
-      '--set requestTimeoutMs=500 --nodes 5 --schedule test/long/schedules/doubled.json',
+      '--nodes 3 --set r=1 --set w=3 --set readRepair=off --set requestTimeoutMs=500 --schedule test/long/schedules/doubled.json',
     ),
     'last-range-skipped': found(
       '--set level=QUORUM --set handoff=off --set readRepair=off --set r=1 --set w=1 --faults partition --fault-interval 1',
