@@ -378,6 +378,8 @@ describe('ordeal init with pasted commands', function () {
     ]);
     assert.equal(code, 3, stderr);
     assert.match(stderr, /the read failed[^]*GET \/get\/\w+ → 500[^]*n1 printed: TypeError: no table/);
+    const [, logs] = /(\S+ordeal-init-\w+)\/trial/.exec(stderr)!;
+    rmSync(logs!, { recursive: true });
     assert(!existsSync(join(folder(), 'adapter.mjs')));
     assert.equal(manifestToCreate(folder(), false), file());
     write('submission.json', JSON.stringify({ ...manifest(), durable: false }));
