@@ -53,7 +53,7 @@ function operationsOf(methods: ProtoMethods): GrpcService['operations'] {
     const [given = [], returned = []] = [method.resolvedRequestType, method.resolvedResponseType].map(
       (type) =>
         type?.fieldsArray
-          .filter((field) => !field.repeated && !field.map && /^(string|bytes|[us]?int\d+)$/.test(field.type))
+          .filter((field) => !field.repeated && /^(string|bytes|[us]?int\d+)$/.test(field.type))
           .map((field) => field.name),
     );
     const key = given.includes('key') ? 'key' : given.find(isKeyName);

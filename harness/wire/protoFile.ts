@@ -2,12 +2,13 @@
  * Reads the methods of a .proto file and its imports. Errors include the file and line, which the parser itself often
  * omits.
  */
-import protobuf, { type Method, type Root, type Service } from 'protobufjs';
+import protobuf, { type Method, type Root, type Service, type Type } from 'protobufjs';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { closest } from '../base/closest.ts';
 import { CodedError } from '../contract/exit.ts';
 import { message, phrase } from '../contract/messages/index.ts';
+import { expandMaps } from './protoMaps.ts';
 
 /** Keyed by request path, such as `/node.Proxy/Leer`. */
 export type ProtoMethods = ReadonlyMap<string, Method>;
@@ -37,8 +38,10 @@ export function readProto(folder: string, name: string): ProtoMethods {
   const sources = new Map<string, Source>();
   const wellKnown = new Set<string>();
   read(join(folder, name), name);
-  resolveTypes(root, [...sources.values()]);
-  sendDefaults(root);
+  const declared = typesIn(root);
+  messagesIn(root).forEach(expandMaps);
+  resolveTypes(root, [...sources.values()], declared);
+  messagesIn(root).forEach(sendDefaults);
   return new Map(
     servicesIn(root).flatMap((service) =>
       service.methodsArray.map((method) => [`/${service.fullName.slice(1)}/${method.name}`, method]),
@@ -112,7 +115,7 @@ function failure(text: string): string | null {
 }
 
 /** Resolves type references. Call it after all files have been read. */
-function resolveTypes(root: Root, sources: readonly Source[]): void {
+function resolveTypes(root: Root, sources: readonly Source[], declared: readonly string[]): void {
   try {
     root.resolveAll();
   } catch (error) {
@@ -121,7 +124,7 @@ function resolveTypes(root: Root, sources: readonly Source[]): void {
     const source = sources.find(({ text }) => missing !== undefined && text.includes(missing));
     if (missing === undefined || source === undefined)
       throw new ProtoError(`${sources[0]?.name ?? ''}: ${complaint}`);
-    const nearest = closest(missing, [...Object.keys(protobuf.types.basic), ...typesIn(root)]);
+    const nearest = closest(missing, [...Object.keys(protobuf.types.basic), ...declared]);
     const hint = nearest === null ? '' : phrase`; ${message('did-you-mean', { name: nearest })}`;
     const line = lineMentioning(source.text, missing);
     throw new ProtoError(message('no-type', { name: source.name, line, missing, hint }));
@@ -129,11 +132,9 @@ function resolveTypes(root: Root, sources: readonly Source[]): void {
 }
 
 /** A field that is given as 0, false or empty is written all the same. Stored runs depend on it: their hash covers the lengths of requests. */
-function sendDefaults(item: protobuf.ReflectionObject): void {
-  if (item instanceof protobuf.Type)
-    for (const field of item.fieldsArray)
-      if (!field.repeated && !field.map) Object.defineProperty(field, 'hasPresence', { value: true });
-  if (item instanceof protobuf.Namespace) item.nestedArray.forEach(sendDefaults);
+function sendDefaults(type: Type): void {
+  for (const field of type.fieldsArray)
+    if (!field.repeated) Object.defineProperty(field, 'hasPresence', { value: true });
 }
 
 function lineMentioning(text: string, word: string): number {
@@ -146,6 +147,13 @@ function servicesIn(namespace: protobuf.NamespaceBase): Service[] {
     if (item instanceof protobuf.Service) return [item];
     return item instanceof protobuf.Namespace ? servicesIn(item) : [];
   });
+}
+
+function messagesIn(namespace: protobuf.NamespaceBase): Type[] {
+  return namespace.nestedArray.flatMap((item) => [
+    ...(item instanceof protobuf.Type ? [item] : []),
+    ...(item instanceof protobuf.Namespace ? messagesIn(item) : []),
+  ]);
 }
 
 function typesIn(namespace: protobuf.NamespaceBase): string[] {

@@ -9,6 +9,7 @@ import { HarnessError } from '../contract/exit.ts';
 import { isPhrase, joined, message, type Phrase } from '../contract/messages/index.ts';
 import { exactNumber, exactString, exactText, parseResponse, plainText } from '../text/exactJson.ts';
 import { closest } from '../base/closest.ts';
+import { entryOf, type MapEntry } from './protoMaps.ts';
 
 type Fields = Readonly<Record<string, Json>>;
 
@@ -69,22 +70,27 @@ function messageOf(type: Type, body: Json, where: string, problems: Phrase[]): u
 }
 
 function fieldOf(field: Field, value: Json, where: string, problems: Phrase[]): unknown {
-  if (field.map) {
+  const entry = entryOf(field);
+  if (entry !== undefined) {
     if (typeof value === 'object' && !Array.isArray(value))
-      return Object.fromEntries(
-        Object.entries(value as Fields).map(([key, item]) => [
-          key,
-          singleValue(field, item, where, problems),
-        ]),
-      );
+      return Object.entries(value as Fields).map(([key, item]) => ({
+        key: keyOf(entry.key, key, where, problems),
+        value: singleValue(entry.value, item, where, problems),
+      }));
     problems.push(message('needs-map', { where }));
-    return {};
+    return [];
   }
   if (!field.repeated) return singleValue(field, value, where, problems);
   if (Array.isArray(value))
     return (value as readonly Json[]).map((item) => singleValue(field, item, where, problems));
   problems.push(message('needs-list', { where }));
   return [];
+}
+
+/** JSON has only text for the key of an object, whatever the map's type of key. */
+function keyOf(field: Field, key: string, where: string, problems: Phrase[]): unknown {
+  if (field.type === 'string') return key;
+  return singleValue(field, valueOf(key), where, problems);
 }
 
 /** Converts a single value: a plain field, or one element of a repeated or map field. */
@@ -159,8 +165,8 @@ function fieldsOf(type: Type, message: Record<string, unknown>, outer: readonly 
   return Object.fromEntries(
     type.fieldsArray.map((field): [string, Json] => {
       const value = message[field.name];
-      if (field.map)
-        return [field.name, mapped(value as Record<string, unknown>, (item) => read(field, item, types))];
+      const entry = entryOf(field);
+      if (entry !== undefined) return [field.name, mapOf(entry, value as Record<string, unknown>[], types)];
       if (field.repeated) return [field.name, (value as unknown[]).map((item) => read(field, item, types))];
       return [field.name, read(field, value, types)];
     }),
@@ -178,8 +184,18 @@ function requireKnownTypes(
   }
 }
 
-function mapped(map: Record<string, unknown>, read: (item: unknown) => Json): Fields {
-  return Object.fromEntries(Object.entries(map).map(([key, item]) => [key, read(item)]));
+/** Of entries with the same key, the last one counts. */
+function mapOf(
+  { key, value }: MapEntry,
+  entries: readonly Record<string, unknown>[],
+  outer: readonly Type[],
+): Fields {
+  return Object.fromEntries(
+    entries.map((entry): [string, Json] => {
+      requireKnownTypes(key.parent as Type, entry);
+      return [String(entry['key']), read(value, entry['value'], outer)];
+    }),
+  );
 }
 
 function read({ type, resolvedType }: Field, value: unknown, outer: readonly Type[]): Json {

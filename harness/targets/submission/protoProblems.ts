@@ -10,6 +10,7 @@ import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import { isPhrase, message, phrase, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
 import { noModelName, type Manifest } from '../../contract/submission.ts';
 import { ProtoError, readProto, type ProtoMethods } from '../../wire/protoFile.ts';
+import { entryOf } from '../../wire/protoMaps.ts';
 import { encodeMessage, fieldNamed, EncodingError } from '../../wire/protoMessages.ts';
 import { effectiveProfile } from './api.ts';
 
@@ -129,9 +130,10 @@ function resultProblems(response: Type, kind: ActionKind, result: string): reado
 /** The field at a dotted path, or an error message. */
 function fieldAt(type: Type, path: string): Field | Phrase {
   const [name = '', ...rest] = path.split('.');
-  const field = fieldNamed(type, name);
-  if (isPhrase(field)) return field;
-  const inner = field.repeated || field.map ? rest.slice(1) : rest;
+  const named = fieldNamed(type, name);
+  if (isPhrase(named)) return named;
+  const field = entryOf(named)?.value ?? named;
+  const inner = named.repeated ? rest.slice(1) : rest;
   if (inner.length === 0) return field;
   if (field.resolvedType instanceof protobuf.Type) return fieldAt(field.resolvedType, inner.join('.'));
   return message('no-inner-field', { name, type: field.type, inner: inner.join('.') });

@@ -74,6 +74,44 @@ describe('a custom .proto', () => {
     for (const hex of ['0a0161', '12030a0161']) assert.throws(() => decoded(hex), /M\.a is no int32/);
   });
 
+  for (const [type, keys] of Object.entries({
+    string: ['', '5', 'true', '7N', '__proto__'],
+    bool: ['true', 'false'],
+    sint32: ['0', '-2147483648'],
+    int64: ['0', '-5', '12345678', '9007199254740993'],
+    fixed64: ['0', '18446744073709551615'],
+  }))
+    it(`keeps the ${type} keys of a map`, () => {
+      const counts = Object.fromEntries(keys.map((key, at) => [key, at]));
+      assert.deepEqual(echoed(`map<${type}, int32> counts = 1;`, { counts }), { counts });
+    });
+
+  it('does not send a key that a map cannot hold as the default key', () => {
+    const method = methodWith('map<int32, string> items = 1;');
+    assert.throws(() => method.request({ items: { k1: 'a' } }), /items is int32, which cannot hold k1/);
+  });
+
+  it("sends a map's defaults, and reads what is absent from an entry as the default", () => {
+    const method = methodWith('map<string, int32> counts = 1;');
+    assert.equal(method.request({ counts: { '': 0 } }).toString('hex'), '0a040a001000');
+    assert.deepEqual(method.decodeResponse(Buffer.from('0a00', 'hex')), { counts: { '': 0 } });
+  });
+
+  it("does not read a map's key or value of another type as the default", () => {
+    const method = methodWith('map<string, int32> counts = 1;');
+    const decoded = (hex: string) => method.decodeResponse(Buffer.from(hex, 'hex'));
+    assert.throws(() => decoded('0a060a016b120161'), /countsEntry\.value is no int32/);
+    assert.throws(() => decoded('0a0408011002'), /countsEntry\.key is no string/);
+  });
+
+  it("may have a type with the name of a map's entry", () => {
+    const body = { items: { k: { text: 'a' } } };
+    assert.deepEqual(
+      echoed('message itemsEntry { string text = 1; } map<string, itemsEntry> items = 1;', body),
+      body,
+    );
+  });
+
   it('may import a well-known file from two of its own', () => {
     const head = 'syntax = "proto3"; import "google/protobuf/empty.proto";';
     save(`${head} message M { google.protobuf.Empty nothing = 1; }`, 'other.proto');

@@ -224,6 +224,23 @@ describe('submission.json', () => {
       }
     });
 
+    it('may take a result from a map', () => {
+      const maps = 'map<string, string> textos = 3; map<int64, Escritura> pares = 4; bool ok';
+      writeFileSync(join(folder(), 'node.proto'), proto.replace('bool ok', maps));
+      const withResult = (result: string) => ({
+        ...withProto,
+        api: { operations: { read: { ...read, result }, write } },
+      });
+      for (const right of ['textos.k', 'pares.1.valor'].map(withResult)) {
+        writeFileSync(join(folder(), 'submission.json'), JSON.stringify(right));
+        assert.deepEqual(readSubmission(folder(), models).manifest, right);
+      }
+      assert.match(
+        rejectionOf(withResult('textos.k.value')),
+        /textos has type string, which has no field value/,
+      );
+    });
+
     it('reports every missing method and field, and every unsuitable type', () => {
       const message = rejectionOf({
         ...withProto,
