@@ -6,7 +6,7 @@ import { closest } from '../../base/closest.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Cause, Omission, Rubric, Text } from '../../contract/grading.ts';
-import { phraseOfError, rewritten, type Phrase } from '../../contract/messages/index.ts';
+import { inEveryLanguage, phraseOfError, rewritten, type Phrase } from '../../contract/messages/index.ts';
 import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
 import { innerArchives, openInnerArchives } from './archives.ts';
 import { linkToClassmate } from './classmateLinks.ts';
@@ -21,7 +21,7 @@ import type { Layout } from './layout.ts';
 import { linkMisspelledFiles } from './misspelledFiles.ts';
 import { layoutFor, programFiles, programFolder, SeveralPrograms } from './program.ts';
 import { replacementsIn, type Replacement } from './replacedWork.ts';
-import { BadArchive, Limits, unpack } from './unpack.ts';
+import { BadArchive, Limits, unpack, UnsupportedArchive } from './unpack.ts';
 import { packedCode } from './uploads.ts';
 import { overlaid, type LocatedSubmission } from './overlaid.ts';
 import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
@@ -85,6 +85,8 @@ export async function prepareSubmission(
   } catch (error) {
     if (error instanceof SeveralPrograms) return { name, folder, hash, rubric: given, withheld: error.why };
     const why = studentMessage(error, source.name, folder);
+    if (error instanceof UnsupportedArchive)
+      return { name, folder, hash, rubric: given, withheld: inEveryLanguage(why) };
     const isMistake = (error instanceof BadArchive || error instanceof UsageError) && !isMachineError(error);
     const { why: withheld, cause } = causeOfError(why);
     const failure = isMistake ? { problem: why } : { withheld, cause };

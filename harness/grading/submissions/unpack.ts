@@ -1,12 +1,12 @@
 /** Unpacks an untrusted archive, with size limits and without writing outside the target folder. */
 import { isUtf8 } from 'node:buffer';
 import { createWriteStream, existsSync, mkdirSync, symlinkSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { extract, list, type ReadEntry } from 'tar';
 import { getFileNameLowLevel, openPromise, validateFileName, type Entry, type ZipFile } from 'yauzl';
-import { CodedError } from '../../contract/exit.ts';
+import { CodedError, UsageError } from '../../contract/exit.ts';
 import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { isMachineError } from '../machineFailure.ts';
@@ -16,6 +16,11 @@ const bytesMax = 2 * 1024 ** 3;
 
 export class BadArchive extends CodedError {
   override name = 'BadArchive';
+}
+
+/** A valid archive that only other programs can unpack. That is not the student's mistake. */
+export class UnsupportedArchive extends UsageError {
+  override name = 'UnsupportedArchive';
 }
 
 /** Enforces the limits on the declared sizes, before each entry is written. */
@@ -36,14 +41,17 @@ interface Link {
   readonly target: string;
 }
 
-/** Archives that share `limits` count as one. Throws BadArchive, or the system's error if the machine is at fault. */
+/**
+ * Archives that share `limits` count as one. Throws BadArchive, UnsupportedArchive, or the system's error if the machine
+ * is at fault.
+ */
 export async function unpack(archive: string, into: string, limits: Limits = new Limits()): Promise<void> {
   if (!/\.(zip|tar|tar\.gz|tgz)$/i.test(archive)) throw new BadArchive(message('archive-format'));
   mkdirSync(into, { recursive: true });
   try {
     makeLinks(into, await (/\.zip$/i.test(archive) ? unpackZip : unpackTar)(archive, into, limits));
   } catch (error) {
-    throw error instanceof BadArchive || isMachineError(error)
+    throw error instanceof CodedError || isMachineError(error)
       ? error
       : new BadArchive(message('cannot-unpack', { error: phraseOfError(error) }));
   }
@@ -61,6 +69,11 @@ async function unpackTar(archive: string, into: string, limits: Limits): Promise
   const failures: unknown[] = [];
 
   function shouldExtract(entry: ReadEntry): boolean {
+    // The library would skip it, and the program would be graded without it.
+    if (entry.type === 'SparseFile')
+      throw new UnsupportedArchive(
+        message('sparse-file', { archive: basename(archive), name: basename(entry.path) }),
+      );
     const path = resolve(into, entry.path);
     const source = entry.type === 'Link' ? resolve(into, entry.linkpath ?? '') : undefined;
     const content = source === undefined ? entry : contents.get(source);

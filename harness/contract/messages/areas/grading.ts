@@ -123,6 +123,12 @@ export const gradingMessages = {
     en: ({ error }) => `cannot unpack the archive: ${error}`,
     es: ({ error }) => `no se puede descomprimir el archivo: ${error}`,
   }),
+  'sparse-file': entry<Texts<'archive' | 'name'>>({
+    en: ({ archive, name }) =>
+      `${archive} stores ${name} as a sparse file, which Ordeal cannot unpack. Unpack it with tar -xf, and grade the folder in its place`,
+    es: ({ archive, name }) =>
+      `${archive} guarda ${name} como archivo disperso (sparse), que Ordeal no puede descomprimir. Descomprímelo con tar -xf y califica la carpeta en su lugar`,
+  }),
   'invalid-link': entry<Texts<'name'>>({
     en: ({ name }) => `${name} is not a valid link`,
     es: ({ name }) => `${name} no es un enlace válido`,

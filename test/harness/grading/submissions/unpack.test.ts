@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Header, type HeaderData } from 'tar';
+import { textIn } from '../../../../harness/contract/grading.ts';
 import { findSubmissions } from '../../../../harness/grading/submissions/classDownload.ts';
 import { layoutOf } from '../../../../harness/grading/submissions/layout.ts';
+import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
 import { Limits, unpack } from '../../../../harness/grading/submissions/unpack.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -88,6 +90,50 @@ describe('a hard link in a tar archive', () => {
       });
       assert.deepEqual(readdirSync(folder()).sort(), ['ana.tar', 'into', 'rubric.yaml']);
     });
+});
+
+describe('a sparse file in a tar archive', () => {
+  const folder = temporaryFolder();
+  const paxFields =
+    '22 GNU.sparse.major=1\n22 GNU.sparse.minor=0\n27 GNU.sparse.name=data.db\n28 GNU.sparse.realsize=4096\n';
+  /** GNU tar writes the first with `-S`. bsdtar, which macOS has, writes the second unasked. */
+  const formats = {
+    gnu: [entry({ type: 'SparseFile', path: 'data.db' })],
+    pax: [
+      entry({ type: 'ExtendedHeader', path: 'PaxHeader/data.db' }, paxFields),
+      entry({ type: 'File', path: 'GNUSparseFile.0/data.db' }, '1\n4096\n0\n'.padEnd(blockBytes, '\0')),
+    ],
+  };
+  const reason = /ana\.tar stores data\.db as a sparse file.*tar -xf/;
+
+  function archiveOf(entries: readonly Buffer[]) {
+    const path = join(folder(), 'ana', 'ana.tar');
+    mkdirSync(join(folder(), 'ana'));
+    writeFileSync(path, tarOf(entries));
+    return path;
+  }
+
+  const manifest = (name: string) => entry({ type: 'File', path: `${name}/submission.json` }, '{}');
+
+  for (const [format, sparse] of Object.entries(formats)) {
+    it(`withholds the mark, in the ${format} format`, async () => {
+      const archive = archiveOf([manifest('ana'), ...sparse]);
+      for (const path of [archive, join(folder(), 'ana')]) {
+        const source = { name: 'ana', path, isArchive: path === archive };
+        const { problem, withheld = '' } = await prepareSubmission(source, undefined, join(folder(), 'out'));
+        assert.equal(problem, undefined);
+        assert.match(textIn(withheld, 'en'), reason);
+      }
+    });
+
+    it(`is an error in the archive of a class, in the ${format} format`, async () => {
+      const archive = archiveOf([manifest('ana'), manifest('bo'), ...sparse]);
+      await assert.rejects(
+        findSubmissions([archive], { layout: layoutOf([]), out: join(folder(), 'out') }),
+        reason,
+      );
+    });
+  }
 });
 
 describe('an archive that cannot be unpacked', () => {
