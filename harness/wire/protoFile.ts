@@ -38,6 +38,7 @@ export function readProto(folder: string, name: string): ProtoMethods {
   const sources = new Map<string, Source>();
   const wellKnown = new Set<string>();
   read(join(folder, name), name);
+  // Taken first, so that no hint names the entry of a map.
   const declared = typesIn(root);
   messagesIn(root).forEach(expandMaps);
   resolveTypes(root, [...sources.values()], declared);

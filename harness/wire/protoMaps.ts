@@ -25,10 +25,12 @@ export function entryOf(field: Field): MapEntry | undefined {
 
 /** The field is changed in place, which keeps the order of the fields. */
 function expand(owner: Type, field: Field & MapField): void {
-  const key = new protobuf.Field('key', 1, field.keyType);
-  const value = new protobuf.Field('value', 2, field.type);
-  let name = `${field.name}Entry`;
-  while (owner.lookup(name) !== null || owner.get(name) !== null) name += '_';
+  // A map and its values have a length, whatever the file's edition says about other messages.
+  field.setOption('features.message_encoding', 'LENGTH_PREFIXED');
+  const key = new protobuf.Field('key', 1, field.keyType, structuredClone(field.options));
+  const value = new protobuf.Field('value', 2, field.type, structuredClone(field.options));
+  // No declared type can start with a digit, so the entry hides none.
+  const name = `${field.id}_${field.name}`;
   owner.add(new protobuf.Type(name).add(key).add(value));
   Object.assign(field, { map: false, repeated: true, type: name });
   entries.set(field, { key, value });

@@ -90,7 +90,7 @@ function fieldOf(field: Field, value: Json, where: string, problems: Phrase[]): 
 /** JSON has only text for the key of an object, whatever the map's type of key. */
 function keyOf(field: Field, key: string, where: string, problems: Phrase[]): unknown {
   if (field.type === 'string') return key;
-  return singleValue(field, valueOf(key), where, problems);
+  return singleValue(field, valueOf(key), `${where}.key`, problems);
 }
 
 /** Converts a single value: a plain field, or one element of a repeated or map field. */
@@ -160,13 +160,14 @@ function valueOf(text: string): Json {
 }
 
 function fieldsOf(type: Type, message: Record<string, unknown>, outer: readonly Type[]): Fields {
-  requireKnownTypes(type, message);
+  requireKnownTypes(type.name, type, message);
   const types = [...outer, type];
   return Object.fromEntries(
     type.fieldsArray.map((field): [string, Json] => {
       const value = message[field.name];
       const entry = entryOf(field);
-      if (entry !== undefined) return [field.name, mapOf(entry, value as Record<string, unknown>[], types)];
+      if (entry !== undefined)
+        return [field.name, mapOf(field.name, entry, value as Record<string, unknown>[], types)];
       if (field.repeated) return [field.name, (value as unknown[]).map((item) => read(field, item, types))];
       return [field.name, read(field, value, types)];
     }),
@@ -175,25 +176,29 @@ function fieldsOf(type: Type, message: Record<string, unknown>, outer: readonly 
 
 /** A field that was sent with another type is set aside as unknown. Its default would be a value that the program never gave. */
 function requireKnownTypes(
+  name: string,
   type: Type,
   { $unknowns = [] }: { readonly $unknowns?: readonly Uint8Array[] },
 ): void {
   for (const unknown of $unknowns) {
     const field = type.fieldsById[protobuf.Reader.create(unknown).uint32() >>> 3];
-    if (field !== undefined) throw new RangeError(`${type.name}.${field.name} is no ${field.type}`);
+    if (field === undefined) continue;
+    throw new RangeError(`${name}.${field.name} is no ${entryOf(field) === undefined ? field.type : 'map'}`);
   }
 }
 
 /** Of entries with the same key, the last one counts. */
 function mapOf(
+  name: string,
   { key, value }: MapEntry,
   entries: readonly Record<string, unknown>[],
   outer: readonly Type[],
 ): Fields {
+  const absent = value.resolvedType instanceof protobuf.Type ? value.resolvedType.create() : null;
   return Object.fromEntries(
     entries.map((entry): [string, Json] => {
-      requireKnownTypes(key.parent as Type, entry);
-      return [String(entry['key']), read(value, entry['value'], outer)];
+      requireKnownTypes(name, key.parent as Type, entry);
+      return [String(entry['key']), read(value, entry['value'] ?? absent, outer)];
     }),
   );
 }

@@ -88,7 +88,7 @@ describe('a custom .proto', () => {
 
   it('does not send a key that a map cannot hold as the default key', () => {
     const method = methodWith('map<int32, string> items = 1;');
-    assert.throws(() => method.request({ items: { k1: 'a' } }), /items is int32, which cannot hold k1/);
+    assert.throws(() => method.request({ items: { k1: 'a' } }), /items\.key is int32, which cannot hold k1/);
   });
 
   it("sends a map's defaults, and reads what is absent from an entry as the default", () => {
@@ -100,16 +100,27 @@ describe('a custom .proto', () => {
   it("does not read a map's key or value of another type as the default", () => {
     const method = methodWith('map<string, int32> counts = 1;');
     const decoded = (hex: string) => method.decodeResponse(Buffer.from(hex, 'hex'));
-    assert.throws(() => decoded('0a060a016b120161'), /countsEntry\.value is no int32/);
-    assert.throws(() => decoded('0a0408011002'), /countsEntry\.key is no string/);
+    assert.throws(() => decoded('0a060a016b120161'), /counts\.value is no int32/);
+    assert.throws(() => decoded('0a0408011002'), /counts\.key is no string/);
+    assert.throws(() => decoded('0801'), /M\.counts is no map/);
   });
 
-  it("may have a type with the name of a map's entry", () => {
-    const body = { items: { k: { text: 'a' } } };
-    assert.deepEqual(
-      echoed('message itemsEntry { string text = 1; } map<string, itemsEntry> items = 1;', body),
-      body,
-    );
+  it('reads a message that is absent from an entry as an empty one', () => {
+    const method = methodWith('map<string, M> inner = 1;');
+    assert.deepEqual(method.decodeResponse(Buffer.from('0a030a016b', 'hex')), {
+      inner: { k: { inner: {} } },
+    });
+  });
+
+  it('gives a map and its values a length, even where other messages are delimited', () => {
+    save(`edition = "2023"; option features.message_encoding = DELIMITED;
+      service Echo { rpc Say(M) returns (M); } message M { map<string, M> inner = 1; }`);
+    const method = protoMethods(folder(), 'node.proto').get('/Echo/Say')!;
+    assert.equal(method.request({ inner: { k: {} } }).toString('hex'), '0a050a016b1200');
+  });
+
+  it('does not take the entry of a map for a type that is missing', () => {
+    assert.throws(() => methodWith('map<string, LogEntry> Log = 1;'), /there is no type LogEntry$/);
   });
 
   it('may import a well-known file from two of its own', () => {
