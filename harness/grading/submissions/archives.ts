@@ -55,7 +55,7 @@ export async function innerArchives(folder: string, layout: Layout): Promise<rea
   return programs.length + promising.length > 0 ? promising : unreadable;
 }
 
-/** Replaces each inner archive with a folder of its contents. `folder` is the grader's own copy. Throws BadArchive. */
+/** Replaces each inner archive with a folder of its contents. `folder` is the grader's own copy. Throws as `unpack` does. */
 export async function openInnerArchives(folder: string, layout: Layout, limits: Limits): Promise<void> {
   for (let depth = 0; ; depth++) {
     const archives = await innerArchives(folder, layout);

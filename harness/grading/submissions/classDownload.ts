@@ -174,6 +174,7 @@ async function openIfClass(
     // A single program is withheld if unpacking fails again. A class must not be mistaken for one.
     if (!(error instanceof BadArchive) && !(await holdsOneProgram(path, layout))) throw error;
     const { programs, hasArchives } = await listingOf(path, layout);
+    // One student hands in as many programs as the rubric names, or one.
     if (hasArchives || programs > Math.max(1, layout.programs.length))
       throw new UsageError(message('unpack-yourself', { path, error: phraseOfError(error) }));
   }
@@ -181,7 +182,7 @@ async function openIfClass(
   return undefined;
 }
 
-/** Throws BadArchive or HarnessError. */
+/** Throws BadArchive, UnsupportedArchive or HarnessError. */
 async function unpackClass(path: string, scratch: string): Promise<string> {
   const folder = folderFor(path, scratch);
   rmSync(folder, { recursive: true, force: true });

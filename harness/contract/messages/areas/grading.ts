@@ -125,9 +125,9 @@ export const gradingMessages = {
   }),
   'sparse-file': entry<Texts<'archive' | 'name'>>({
     en: ({ archive, name }) =>
-      `${archive} stores ${name} as a sparse file, which Ordeal cannot unpack. Unpack it with tar -xf, and grade the folder in its place`,
+      `${archive} stores ${name} as a sparse file, which Ordeal cannot unpack. Unpack the archive with tar -xf, move it away, and grade its contents`,
     es: ({ archive, name }) =>
-      `${archive} guarda ${name} como archivo disperso (sparse), que Ordeal no puede descomprimir. Descomprímelo con tar -xf y califica la carpeta en su lugar`,
+      `${archive} guarda ${name} como archivo disperso (sparse), que Ordeal no puede descomprimir. Descomprime el archivo con tar -xf, retíralo y califica su contenido`,
   }),
   'invalid-link': entry<Texts<'name'>>({
     en: ({ name }) => `${name} is not a valid link`,
