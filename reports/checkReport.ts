@@ -1,12 +1,12 @@
 /** Renders the report for a standalone history, checked by the `check` command or the library. */
-import { guarantees } from '../harness/contract/guarantee.ts';
+import { guarantees, type Guarantee } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
 import type { RunConfig } from '../harness/contract/config.ts';
 import type { FailoverReport } from '../harness/contract/failover.ts';
 import type { ByLanguage, Language } from '../harness/contract/language.ts';
 import { localized, message, phraseOf, withCoded } from '../harness/contract/messages/index.ts';
-import type { InternalFailure, Problem } from '../harness/contract/results.ts';
+import type { InternalFailure, Problem, Results } from '../harness/contract/results.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
 import { withCodedAnomalies } from '../harness/verdict/codedAnomalies.ts';
 import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.ts';
@@ -33,6 +33,8 @@ export interface CheckReportInput {
   readonly hasUnknownUnit?: boolean | undefined;
   /** The model, if Ordeal ran it. The history then records the faults, so a cause can be inferred. */
   readonly model?: string | undefined;
+  /** What the run's system claims, which may be more or less than was checked. */
+  readonly claimed?: readonly Guarantee[] | undefined;
   /** That of the run, if the history is in its folder. */
   readonly config?: RunConfig | undefined;
   /** What the run recorded besides its history, on the same clock. */
@@ -42,7 +44,9 @@ export interface CheckReportInput {
   /** What went wrong inside the run's cluster. */
   readonly failure?: InternalFailure | undefined;
   readonly failover?: FailoverReport | undefined;
-  readonly account?: Pick<HistoryResults, 'figures' | 'untested' | 'situations'> | undefined;
+  readonly account?:
+    | Partial<Pick<Results, 'figures' | 'untested' | 'situations' | 'probes' | 'system'>>
+    | undefined;
   readonly warnings?: readonly string[];
   readonly repro?: string | undefined;
   readonly language?: Language | undefined;
@@ -90,6 +94,7 @@ export function renderCheckReport(input: CheckReportInput): string {
 function resultsOf({
   outcome,
   model,
+  claimed = [],
   problem,
   failure,
   failover,
@@ -105,7 +110,7 @@ function resultsOf({
     gaps: plan.gaps ?? [],
     ...(model === undefined ? { isRecorded: true } : { model }),
     guarantee: {
-      ...{ claimed: [], judged: plan.levels, held, violated, undecided, strongestHeld },
+      ...{ claimed, judged: plan.levels, held, violated, undecided, strongestHeld },
       impliedBy: Object.fromEntries(impliedBy),
     },
     checkers: Object.fromEntries(withCodedAnomalies(outcome)),

@@ -63,13 +63,13 @@ export interface CheckedFile {
   readonly row: CheckRow;
   readonly input: CheckInput;
   readonly outcome: CheckOutcome;
-  /** Set for a run folder: what its report shows besides the row. */
+  /** Set for a run folder: what its report shows besides the row, and what its explanation rests on. */
   readonly account?: RunAccount;
   /** The warnings of the row that say the same as the account, so that a report leaves them out. */
   readonly repeatedWarnings?: readonly string[];
 }
 
-export type RunAccount = Pick<Results, 'figures' | 'untested' | 'situations'>;
+export type RunAccount = Partial<Pick<Results, 'figures' | 'untested' | 'situations' | 'probes' | 'system'>>;
 
 interface Evaluation {
   /** May differ from the original input in its initial state, or in the order of simultaneous events. */

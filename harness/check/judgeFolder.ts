@@ -67,10 +67,16 @@ export function judgeFolder(
   return { ...checked, row };
 }
 
-/** Which faults a database could have been given depends on the machine that ran it, so only its stored results tell. */
+/**
+ * A database's version, and the faults that it could have been given, depend on the machine that ran it, so only its stored
+ * results tell. They also have the counts of messages, which earlier releases kept nowhere else.
+ */
 function accountOf({ figures, untested, situations }: Results, folder: string): RunAccount {
-  const untried = untestedFaults(readResults(folder)?.untriedFaults ?? []);
+  const { untriedFaults = [], probes, system } = readResults(folder) ?? {};
+  const untried = untestedFaults(untriedFaults);
   return {
+    ...(probes && { probes }),
+    ...(system && { system }),
     ...(figures && { figures }),
     ...(untested && { untested: [...untested, ...untried] }),
     ...(situations && { situations }),

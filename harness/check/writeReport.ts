@@ -37,6 +37,7 @@ export function reportWriter(
       title: row.file,
       hasUnknownUnit: recording.hasUnknownUnit,
       model: recording.source.run?.model,
+      claimed: recording.source.run?.claim.guarantees,
       ...(recording.source.config && recordsIn(dirname(recording.source.file))),
       config: recording.source.config,
       problem: row.problem,

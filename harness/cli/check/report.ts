@@ -10,7 +10,6 @@ import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { stats } from '../../results/evidence/successes.ts';
 import { summarizeStaleness, withoutTimes } from '../../checkers/staleness/staleness.ts';
 import { withCodedAnomalies } from '../../verdict/codedAnomalies.ts';
-import type { CheckOutcome } from '../../verdict/runChecks.ts';
 import type { LevelsFound } from '../../verdict/strongest.ts';
 import { nameOfAnomaly } from '../../contract/anomalyNames.ts';
 import { implies } from '../../verdict/levels.ts';
@@ -91,15 +90,12 @@ function describeTable(
   );
 }
 
-function reasonsOf(
-  { row, input, outcome }: CheckedFile,
-  language: Language,
-  columns: number,
-): readonly string[] {
+function reasonsOf(checked: CheckedFile, language: Language, columns: number): readonly string[] {
+  const { row, input, outcome } = checked;
   const words = checkWords[language];
   const isStrongestRequested = input.options.guarantee === 'strongest';
   const { checkers, deciding, levels } = outcome;
-  const explanation = runExplanationLines(input, outcome, language);
+  const explanation = runExplanationLines(checked, language);
   const gaps = row.valid === 'unknown' ? (row.gaps ?? []).map(({ text }) => text) : [];
   // The first gap is in the headline.
   const lines = gaps.slice(1).map((text) => `  ${text}`);
@@ -149,19 +145,21 @@ function reasonsOf(
 
 /** The run's own explanation. Histories from other tools do not record faults. */
 function runExplanationLines(
-  { recording, history, plan }: CheckInput,
-  { valid, checkers }: CheckOutcome,
+  { input, outcome, account }: CheckedFile,
   language: Language,
 ): readonly string[] {
+  const { recording, history, plan } = input;
+  const { valid, checkers } = outcome;
   const words = checkWords[language];
-  const model = recording.source.run?.model;
-  if (model === undefined || valid !== false) return [];
-  const guarantee = { claimed: plan.levels, judged: plan.levels };
+  const { run } = recording.source;
+  if (run === undefined || valid !== false) return [];
+  const guarantee = { claimed: run.claim.guarantees, judged: plan.levels };
   const results = {
+    ...account,
     valid,
     checkers: Object.fromEntries(checkers),
     guarantee,
-    model,
+    model: run.model,
   };
   const explanation = explainStored(
     languages[language],

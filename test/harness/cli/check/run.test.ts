@@ -21,9 +21,9 @@ const { config, history, results } = syntheticRun({
 describe('npm run check on a run folder', () => {
   const folder = temporaryFolder();
 
-  function stored(kept: Results, events = history): RunPaths {
-    const run = createRunFolder(config, { out: folder(), startedAt: new Date() });
-    run.writeConfig(config);
+  function stored(kept: Results, events = history, tested = config): RunPaths {
+    const run = createRunFolder(tested, { out: folder(), startedAt: new Date() });
+    run.writeConfig(tested);
     run.writeResults(kept);
     writeFileSync(run.paths.history, lines(events));
     return run.paths;
@@ -36,6 +36,43 @@ describe('npm run check on a run folder', () => {
     assert.match(stdout, /\n {2}n3 returned null after .*\n {2}Likely cause: .*\n {2}Fix: .*ReadIndex/);
     assert.match(stdout, /^.*\n {2}linearizable is violated\n/);
     assert.doesNotMatch(stdout, /non-linearizable|counterexample/);
+  });
+
+  describe('of a system that is not built in', () => {
+    const staleRead = parseDrawing(`p0@n1 |- x: write 2 -|\np1@n3 ${' '.repeat(20)}|- x: read -> null -|`);
+
+    /** What the terminal and the report say. */
+    async function accountsOf(paths: RunPaths) {
+      const report = join(folder(), 'report.html');
+      const { stdout } = await check(paths.folder, '--report', report);
+      return [stdout, readFileSync(report, 'utf8').replaceAll('</dt><dd>', ': ')];
+    }
+
+    for (const [guarantees, answer] of [
+      [[], 'no'],
+      [['linearizable'], 'yes'],
+    ] as const)
+      it(`says "${answer}" to whether a database promises what was violated, and proposes no fix`, async () => {
+        const system = { given: 'redis', version: '7', claim: { guarantees, because: 'so it says' } };
+        const tested = { ...config, model: 'redis', options: {}, guarantee: 'linearizable', system } as const;
+        const kept = { ...results, system: { version: '7', promise: 'so it says' } };
+        for (const text of await accountsOf(stored(kept, staleRead.history, tested))) {
+          assert(text.includes(`Promised by the database: ${answer} (so it says)`), text.slice(0, 1000));
+          assert(!text.includes('Fix: '));
+        }
+      });
+
+    it('names the cause if no message crossed a link', async () => {
+      const manifest = { name: 'store', model: 'raft', run: ['node', 'node.mjs'] };
+      const tested = {
+        ...config,
+        guarantee: 'linearizable',
+        submission: { folder: folder(), manifest },
+      } as const;
+      const kept = { ...results, probes: { 'messages-passed': 0 } };
+      for (const text of await accountsOf(stored(kept, staleRead.history, tested)))
+        assert(text.includes('Likely cause: no message crossed a link'), text.slice(0, 1000));
+    });
   });
 
   it('draws the stored messages and states, and skips damaged lines', async () => {
