@@ -37,8 +37,8 @@ export const systemMessages = {
     es: ({ name }) => `pista: ¿implementa la carga de trabajo ${name}? Elige otra con --workload`,
   }),
   'database-missing': entry<Texts<'name' | 'install'>>({
-    en: ({ name, install }) => `${name} is not installed: ${install}`,
-    es: ({ name, install }) => `${name} no está instalado: ${install}`,
+    en: ({ name, install }) => `cannot start ${name}: ${install}`,
+    es: ({ name, install }) => `no se puede iniciar ${name}: ${install}`,
   }),
   'latency-needs-netns': entry<Texts<'unavailable'>>({
     en: ({ unavailable }) => `--latency needs --network netns${unavailable}`,

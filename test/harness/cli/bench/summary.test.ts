@@ -105,7 +105,7 @@ describe('the summary of a benchmark', () => {
     const nothing = { ...results(subject('raft', {})), isPartial: true } as const;
     assert.equal(
       stripVTControlCharacters(benchSummary(nothing)),
-      'stopped early, before anything was measured',
+      'stopped early, before any measurement was complete',
     );
   });
 
