@@ -14,7 +14,7 @@ import { linearizationsOf } from '../harness/verdict/linearizations.ts';
 import { viewOfColumns } from './data/columns.ts';
 import { describerOf } from './data/describe.ts';
 import { allTurnsOf } from './data/turns.ts';
-import { nemesisEventsOf, type HistoryResults, type HistoryView } from './data/view.ts';
+import { nemesisEventsOf, type HistoryResults, type ReportInput } from './data/view.ts';
 import { renderPage } from './report.tsx';
 
 const texts: ByLanguage<Readonly<Record<'history' | 'spec', string>>> = {
@@ -38,7 +38,7 @@ export interface CheckReportInput {
   /** That of the run, if the history is in its folder. */
   readonly config?: RunConfig | undefined;
   /** What the run recorded besides its history, on the same clock. */
-  readonly records?: Pick<HistoryView, 'messages' | 'states'>;
+  readonly records?: Pick<ReportInput, 'messages' | 'states' | 'mistake'>;
   /** Why the run's program could not be tested. */
   readonly problem?: Problem | undefined;
   /** What went wrong inside the run's cluster. */
@@ -68,6 +68,7 @@ export function renderCheckReport(input: CheckReportInput): string {
   ];
   const view = {
     ...(isTimed && input.records),
+    config: input.config,
     results,
     ...viewOfColumns(outcome.history, timeOf, describerOf(spec), language),
     isTimed,

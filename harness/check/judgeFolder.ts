@@ -67,15 +67,13 @@ export function judgeFolder(
   return { ...checked, row };
 }
 
-/**
- * A database's version, and the faults that it could have been given, depend on the machine that ran it, so only its stored
- * results tell. They also have the counts of messages, which earlier releases kept nowhere else.
- */
-function accountOf({ figures, untested, situations }: Results, folder: string): RunAccount {
-  const { untriedFaults = [], probes, system } = readResults(folder) ?? {};
-  const untried = untestedFaults(untriedFaults);
+/** Which faults a database could have been given depends on the machine that ran it, so only its stored results tell. */
+function accountOf({ figures, untested, situations, probes, system }: Results, folder: string): RunAccount {
+  const stored = readResults(folder);
+  const untried = untestedFaults(stored?.untriedFaults ?? []);
   return {
-    ...(probes && { probes }),
+    // Earlier releases kept their counts of messages only in the results.
+    probes: { ...stored?.probes, ...probes },
     ...(system && { system }),
     ...(figures && { figures }),
     ...(untested && { untested: [...untested, ...untried] }),

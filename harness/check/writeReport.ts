@@ -3,10 +3,12 @@ import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { renderCheckReport, type CheckReportInput } from '../../reports/checkReport.ts';
 import { deadlineBudget } from '../checkers/budget.ts';
+import type { RunConfig } from '../contract/config.ts';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import { orElse } from '../base/orElse.ts';
 import type { Language } from '../contract/language.ts';
 import { phraseIn, phraseOf } from '../contract/messages/index.ts';
+import { directedTestNamed } from '../directed/index.ts';
 import { Unchecked } from '../history/formats/unchecked.ts';
 import { partitioned } from '../history/partitioned.ts';
 import { readStates, runPaths } from '../store/runFolder.ts';
@@ -28,6 +30,7 @@ export function reportWriter(
     throw new UsageError(`--report would overwrite ${target}; give the report a name that ends in .html`);
   return ({ row, input: { spec, recording }, outcome, account, repeatedWarnings = [] }) => {
     const warnings = row.warnings.filter((warning) => !repeatedWarnings.includes(warning));
+    const { file, run, config } = recording.source;
     const html = renderCheckReport({
       outcome: {
         ...outcome,
@@ -36,10 +39,9 @@ export function reportWriter(
       spec,
       title: row.file,
       hasUnknownUnit: recording.hasUnknownUnit,
-      model: recording.source.run?.model,
-      claimed: recording.source.run?.claim.guarantees,
-      ...(recording.source.config && recordsIn(dirname(recording.source.file))),
-      config: recording.source.config,
+      ...(run && { model: run.model, claimed: run.claim.guarantees }),
+      ...(config && recordsIn(dirname(file), config)),
+      config,
       problem: row.problem,
       failover: row.failover,
       account,
@@ -69,7 +71,8 @@ function ignoredColumnsOf({ file, table }: CheckedFile['row']): string[] {
   return unchecked.warnings(file);
 }
 
-function recordsIn(folder: string): Pick<CheckReportInput, 'records'> {
+function recordsIn(folder: string, { test }: RunConfig): Pick<CheckReportInput, 'records'> {
   const [messages, states] = [messagesIn(runPaths(folder).messages), readStates(folder)];
-  return { records: { ...(messages && { messages }), ...(states.length > 0 && { states }) } };
+  const mistake = directedTestNamed(test ?? '')?.mistake;
+  return { records: { mistake, ...(messages && { messages }), ...(states.length > 0 && { states }) } };
 }

@@ -77,8 +77,9 @@ export function verdictFacts(view: HistoryView, isRun: boolean): readonly FactPr
   const claim = claimFact(guarantee, language);
   const checked = { name: words.against, value: listed(checksOf(guarantee), language) || words.ownChecks };
   const isChecked = claimHeld !== null;
+  const isClaimShown = isRun || !isChecked;
   return [
-    ...(checked.value === claim.value ? [] : [checked]),
+    ...(isClaimShown && checked.value === claim.value ? [] : [checked]),
     ...(isRun && isChecked ? [claim] : []),
     ...(invariants.length === 0
       ? []

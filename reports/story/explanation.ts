@@ -1,4 +1,5 @@
 /** Builds the account of a failure: the program's errors, what happened, the deciding messages, and the lines behind it. */
+import type { RunConfig } from '../../harness/contract/config.ts';
 import { brokenPromiseKind } from '../../harness/checkers/promises/record.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
@@ -9,6 +10,7 @@ import type { Language } from '../../harness/contract/language.ts';
 import { listOf, localized, message, phraseIn } from '../../harness/contract/messages/index.ts';
 import { decodeError } from '../../harness/contract/operationError.ts';
 import { stallKind, type InternalFailure, type Results } from '../../harness/contract/results.ts';
+import { roamingWarnings } from '../../harness/run/sessions.ts';
 import { implies } from '../../harness/verdict/levels.ts';
 import { anomaliesOf } from '../data/anomalies.ts';
 import type { Band } from '../data/bands.ts';
@@ -155,6 +157,11 @@ function withAbsentNodes(
   };
 }
 
+/** Whether clients moved between the nodes of a database whose claim needs them to stay. */
+function hasMovedAgainstClaim(config: RunConfig | undefined): boolean {
+  return config?.system !== undefined && roamingWarnings(config.system.claim, config.guarantee).length > 0;
+}
+
 function explainViolation(
   sentences: Sentences,
   { guarantee, system }: Pick<Checked, 'guarantee' | 'system'>,
@@ -194,7 +201,8 @@ function explainViolation(
   if (advice) rows.push({ label: labels.cause, text: advice.cause });
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
-    const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
+    const isClaimed = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
+    const isPromised = isClaimed && !hasMovedAgainstClaim(run.config);
     rows.push({
       label: labels.promised,
       text: sentences.promised(isPromised, localized(system, language).promise),

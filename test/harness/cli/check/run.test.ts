@@ -1,7 +1,10 @@
 /** `npm run check` on a run folder reports what the run itself reported. */
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Claim } from '../../../../harness/contract/claim.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
+import { models } from '../../../../nodes/index.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { createRunFolder, type RunPaths } from '../../../../harness/store/runFolder.ts';
 import type { Problem, Results } from '../../../../harness/contract/results.ts';
@@ -38,29 +41,56 @@ describe('npm run check on a run folder', () => {
     assert.doesNotMatch(stdout, /non-linearizable|counterexample/);
   });
 
-  describe('of a system that is not built in', () => {
+  describe('in the terminal and in its report', () => {
     const staleRead = parseDrawing(`p0@n1 |- x: write 2 -|\np1@n3 ${' '.repeat(20)}|- x: read -> null -|`);
 
+    function databaseWith(claim: Omit<Claim, 'because'>) {
+      const system = { given: 'redis', version: '7', claim: { ...claim, because: 'so it says' } };
+      return { ...config, model: 'redis', options: {}, guarantee: 'linearizable', system } as const;
+    }
+
     /** What the terminal and the report say. */
-    async function accountsOf(paths: RunPaths) {
+    async function accountsOf(paths: RunPaths, ...flags: string[]) {
       const report = join(folder(), 'report.html');
-      const { stdout } = await check(paths.folder, '--report', report);
+      const { stdout } = await check(paths.folder, '--report', report, ...flags);
       return [stdout, readFileSync(report, 'utf8').replaceAll('</dt><dd>', ': ')];
     }
 
-    for (const [guarantees, answer] of [
-      [[], 'no'],
-      [['linearizable'], 'yes'],
+    for (const [claim, answer] of [
+      [{ guarantees: [] }, 'no'],
+      [{ guarantees: ['linearizable'] }, 'yes'],
     ] as const)
-      it(`says "${answer}" to whether a database promises what was violated, and proposes no fix`, async () => {
-        const system = { given: 'redis', version: '7', claim: { guarantees, because: 'so it says' } };
-        const tested = { ...config, model: 'redis', options: {}, guarantee: 'linearizable', system } as const;
-        const kept = { ...results, system: { version: '7', promise: 'so it says' } };
-        for (const text of await accountsOf(stored(kept, staleRead.history, tested))) {
+      it(`says "${answer}" to whether a database promises what was violated, even without results.json`, async () => {
+        const paths = stored(results, staleRead.history, databaseWith(claim));
+        rmSync(paths.results);
+        for (const text of await accountsOf(paths)) {
           assert(text.includes(`Promised by the database: ${answer} (so it says)`), text.slice(0, 1000));
           assert(!text.includes('Fix: '));
         }
       });
+
+    it('does not hold a database to what it promises only to clients that stay on one node', async () => {
+      const { history: moved } = parseDrawing('p0@n1 |- x: write 2 -|  |- x: read -> null -|');
+      const paths = stored(
+        results,
+        moved,
+        databaseWith({ guarantees: ['sequential'], sessions: 'one-node' }),
+      );
+      for (const text of await accountsOf(paths, '--guarantee', 'sequential'))
+        assert(text.includes('Promised by the database: no'), text.slice(0, 1000));
+    });
+
+    it('says what was checked, even if that is the claim', async () => {
+      const [, report] = await accountsOf(stored(results, staleRead.history));
+      assert.match(report!, /checked against: (<[^>]*>)*linearizable/);
+    });
+
+    it('names the cause that lies in the options', async () => {
+      const options = { ...defaultOptions(models.find(({ name }) => name === 'quorum')!), n: 3, r: 1, w: 1 };
+      const tested = { ...config, model: 'quorum', options, guarantee: 'linearizable' } as const;
+      for (const text of await accountsOf(stored(results, staleRead.history, tested)))
+        assert(text.includes('Likely cause: r + w ≤ n'), text.slice(0, 1000));
+    });
 
     it('names the cause if no message crossed a link', async () => {
       const manifest = { name: 'store', model: 'raft', run: ['node', 'node.mjs'] };
