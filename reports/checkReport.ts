@@ -38,7 +38,9 @@ export interface CheckReportInput {
   /** That of the run, if the history is in its folder. */
   readonly config?: RunConfig | undefined;
   /** What the run recorded besides its history, on the same clock. */
-  readonly records?: Pick<ReportInput, 'messages' | 'states' | 'mistake'>;
+  readonly records?: Pick<ReportInput, 'messages' | 'states'>;
+  /** What else explains a violation in a run. */
+  readonly background?: Pick<ReportInput, 'mistake' | 'outputOf'>;
   /** Why the run's program could not be tested. */
   readonly problem?: Problem | undefined;
   /** What went wrong inside the run's cluster. */
@@ -68,6 +70,7 @@ export function renderCheckReport(input: CheckReportInput): string {
   ];
   const view = {
     ...(isTimed && input.records),
+    ...input.background,
     config: input.config,
     results,
     ...viewOfColumns(outcome.history, timeOf, describerOf(spec), language),

@@ -6,7 +6,7 @@ import type { RunConfig } from '../contract/config.ts';
 import { HarnessError, stackOf, UsageError } from '../contract/exit.ts';
 import { stallKind, type Results } from '../contract/results.ts';
 import type { SimTrace, StorageLimits } from '../contract/trace.ts';
-import { sessionsFor } from '../run/sessions.ts';
+import { sessionsFor } from '../verdict/sessions.ts';
 import { includesFailure, storedFailuresOf, type StoredFailure } from './stored/failures.ts';
 import type { Constraints } from './trials/reductions.ts';
 import {

@@ -14,6 +14,7 @@ import { partitioned } from '../history/partitioned.ts';
 import { readStates, runPaths } from '../store/runFolder.ts';
 import { linearizeBudgetMs } from '../verdict/linearizations.ts';
 import { messagesIn } from '../engine/messageLog.ts';
+import { outputIn } from '../engine/nodeOutput.ts';
 import type { CheckedFile } from './evaluate.ts';
 
 /** Throws UsageError immediately if `target` may be a history. The returned function throws it if the write fails. */
@@ -71,8 +72,11 @@ function ignoredColumnsOf({ file, table }: CheckedFile['row']): string[] {
   return unchecked.warnings(file);
 }
 
-function recordsIn(folder: string, { test }: RunConfig): Pick<CheckReportInput, 'records'> {
+function recordsIn(folder: string, { test }: RunConfig): Pick<CheckReportInput, 'records' | 'background'> {
   const [messages, states] = [messagesIn(runPaths(folder).messages), readStates(folder)];
   const mistake = directedTestNamed(test ?? '')?.mistake;
-  return { records: { mistake, ...(messages && { messages }), ...(states.length > 0 && { states }) } };
+  return {
+    background: { mistake, outputOf: outputIn(runPaths(folder).nodes) },
+    records: { ...(messages && { messages }), ...(states.length > 0 && { states }) },
+  };
 }

@@ -1,22 +1,11 @@
-/** Client behavior for the guarantee being checked: session affinity, and how long final reads continue. */
+/** Client behavior for the guarantee being checked: which keys and nodes they use, and how long final reads continue. */
 import type { ClientPoolOptions } from '../client/clientPoolOptions.ts';
-import type { Claim, Sessions, ConvergenceTiming } from '../contract/claim.ts';
+import type { Claim, ConvergenceTiming } from '../contract/claim.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { applies } from '../contract/revisions.ts';
 import { implies } from '../verdict/levels.ts';
-
-/**
- * Clients follow the claim's session requirements if the claim covers the level being checked. For other levels they
- * move between nodes, which exposes stale reads.
- */
-export function sessionsFor(
-  claim: Pick<Claim, 'guarantees' | 'sessions'>,
-  requested: Guarantee | null,
-): Sessions {
-  const isClaimed = requested === null || claim.guarantees.some((level) => implies(level, requested));
-  return (isClaimed ? claim.sessions : undefined) ?? 'roaming';
-}
+import { hasMovedAgainst } from '../verdict/sessions.ts';
 
 /** In milliseconds. Stores that replicate in the background do so several times a second. */
 const settlingDefault: ConvergenceTiming = { intervalMs: 500, deadlineMs: 10_000 };
@@ -54,7 +43,6 @@ export function roamingWarnings(
   claim: Pick<Claim, 'guarantees' | 'sessions'>,
   requested: Guarantee | null,
 ): readonly Phrase[] {
-  const needsStickySessions = claim.sessions !== undefined && claim.sessions !== 'roaming';
-  if (requested === null || !needsStickySessions || sessionsFor(claim, requested) !== 'roaming') return [];
+  if (!hasMovedAgainst(claim, requested)) return [];
   return [message('claim-not-checked', { guarantees: claim.guarantees.join(', ') })];
 }

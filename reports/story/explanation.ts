@@ -2,7 +2,7 @@
 import type { RunConfig } from '../../harness/contract/config.ts';
 import { brokenPromiseKind } from '../../harness/checkers/promises/record.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
-import { guarantees } from '../../harness/contract/guarantee.ts';
+import { guarantees, type Guarantee } from '../../harness/contract/guarantee.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
@@ -10,8 +10,8 @@ import type { Language } from '../../harness/contract/language.ts';
 import { listOf, localized, message, phraseIn } from '../../harness/contract/messages/index.ts';
 import { decodeError } from '../../harness/contract/operationError.ts';
 import { stallKind, type InternalFailure, type Results } from '../../harness/contract/results.ts';
-import { roamingWarnings } from '../../harness/run/sessions.ts';
 import { implies } from '../../harness/verdict/levels.ts';
+import { dependsOnSessions, hasMovedAgainst } from '../../harness/verdict/sessions.ts';
 import { anomaliesOf } from '../data/anomalies.ts';
 import type { Band } from '../data/bands.ts';
 import { capitalised } from '../data/format.ts';
@@ -157,9 +157,10 @@ function withAbsentNodes(
   };
 }
 
-/** Whether clients moved between the nodes of a database whose claim needs them to stay. */
-function hasMovedAgainstClaim(config: RunConfig | undefined): boolean {
-  return config?.system !== undefined && roamingWarnings(config.system.claim, config.guarantee).length > 0;
+/** Whether a database claims the level only for clients that stay on one node, and those of this run moved. */
+function isExcused(level: Guarantee, config: RunConfig | undefined): boolean {
+  if (config?.system === undefined || config.nodes === 1) return false;
+  return dependsOnSessions(level) && hasMovedAgainst(config.system.claim, config.guarantee);
 }
 
 function explainViolation(
@@ -201,8 +202,10 @@ function explainViolation(
   if (advice) rows.push({ label: labels.cause, text: advice.cause });
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
-    const isClaimed = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
-    const isPromised = isClaimed && !hasMovedAgainstClaim(run.config);
+    const isPromised =
+      level !== undefined &&
+      guarantee.claimed.some((claimed) => implies(claimed, level)) &&
+      !isExcused(level, run.config);
     rows.push({
       label: labels.promised,
       text: sentences.promised(isPromised, localized(system, language).promise),

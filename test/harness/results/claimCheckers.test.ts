@@ -9,7 +9,8 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { OptionValues } from '../../../harness/contract/system.ts';
 import { defaultOptions } from '../../../harness/contract/options.ts';
 import { workloads } from '../../../workloads/index.ts';
-import { roamingWarnings, sessionsFor, settlingFor } from '../../../harness/run/sessions.ts';
+import { sessionsFor } from '../../../harness/verdict/sessions.ts';
+import { roamingWarnings, settlingFor } from '../../../harness/run/sessions.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 import { english } from '../../english.ts';
 

@@ -80,6 +80,22 @@ describe('npm run check on a run folder', () => {
         assert(text.includes('Promised by the database: no'), text.slice(0, 1000));
     });
 
+    it('holds a database to a promise that does not depend on where its clients go', async () => {
+      const reads = ['n1', 'n2', 'n3'].map(
+        (node, at) => `p${at + 1}@${node} ${' '.repeat(20)}|- x: read -> null -|`,
+      );
+      const { history: lost } = parseDrawing(['p0@n1 |- x: write 2 -|', ...reads].join('\n'));
+      const paths = stored(
+        results,
+        lost,
+        databaseWith({ guarantees: ['no-lost-writes'], sessions: 'one-node' }),
+      );
+      // These results are those of a longer history.
+      rmSync(paths.results);
+      for (const text of await accountsOf(paths, '--guarantee', 'no-lost-writes'))
+        assert(text.includes('Promised by the database: yes'), text.slice(0, 1000));
+    });
+
     it('says what was checked, even if that is the claim', async () => {
       const [, report] = await accountsOf(stored(results, staleRead.history));
       assert.match(report!, /checked against: (<[^>]*>)*linearizable/);
