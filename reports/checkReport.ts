@@ -114,7 +114,12 @@ function resultsOf({
     gaps: plan.gaps ?? [],
     ...(model === undefined ? { isRecorded: true } : { model }),
     guarantee: {
-      ...{ claimed, judged: plan.levels, held, violated, undecided, strongestHeld },
+      claimed,
+      judged: plan.levels,
+      held,
+      violated,
+      undecided,
+      strongestHeld,
       impliedBy: Object.fromEntries(impliedBy),
     },
     checkers: Object.fromEntries(withCodedAnomalies(outcome)),
