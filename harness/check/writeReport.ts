@@ -3,18 +3,14 @@ import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { renderCheckReport, type CheckReportInput } from '../../reports/checkReport.ts';
 import { deadlineBudget } from '../checkers/budget.ts';
-import type { RunConfig } from '../contract/config.ts';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import { orElse } from '../base/orElse.ts';
 import type { Language } from '../contract/language.ts';
 import { phraseIn, phraseOf } from '../contract/messages/index.ts';
-import { directedTestNamed } from '../directed/index.ts';
 import { Unchecked } from '../history/formats/unchecked.ts';
 import { partitioned } from '../history/partitioned.ts';
-import { readStates, runPaths } from '../store/runFolder.ts';
 import { linearizeBudgetMs } from '../verdict/linearizations.ts';
-import { messagesIn } from '../engine/messageLog.ts';
-import { outputIn } from '../engine/nodeOutput.ts';
+import { recordedIn } from '../engine/explainStored.ts';
 import type { CheckedFile } from './evaluate.ts';
 
 /** Throws UsageError immediately if `target` may be a history. The returned function throws it if the write fails. */
@@ -41,7 +37,7 @@ export function reportWriter(
       title: row.file,
       hasUnknownUnit: recording.hasUnknownUnit,
       ...(run && { model: run.model, claimed: run.claim.guarantees }),
-      ...(config && recordsIn(dirname(file), config)),
+      ...(config && recordsIn(dirname(file))),
       config,
       problem: row.problem,
       failover: row.failover,
@@ -72,11 +68,10 @@ function ignoredColumnsOf({ file, table }: CheckedFile['row']): string[] {
   return unchecked.warnings(file);
 }
 
-function recordsIn(folder: string, { test }: RunConfig): Pick<CheckReportInput, 'records' | 'background'> {
-  const [messages, states] = [messagesIn(runPaths(folder).messages), readStates(folder)];
-  const mistake = directedTestNamed(test ?? '')?.mistake;
+function recordsIn(folder: string): Pick<CheckReportInput, 'records' | 'background'> {
+  const { messages, states = [], mistake, outputOf } = recordedIn(folder);
   return {
-    background: { mistake, outputOf: outputIn(runPaths(folder).nodes) },
+    background: { mistake, ...(outputOf && { outputOf }) },
     records: { ...(messages && { messages }), ...(states.length > 0 && { states }) },
   };
 }

@@ -39,7 +39,8 @@ export function errorsOfStored(
   return errorsOfRun({ ...historyDataOf(history), ...recordedIn(folder, trace), history, results }, language);
 }
 
-function recordedIn(folder: string, trace: SimTrace | undefined): Recorded {
+/** What a run's folder holds besides its history and results. A trace replaces the messages and states. */
+export function recordedIn(folder: string, trace?: SimTrace): Recorded {
   const paths = runPaths(folder);
   const config = orElse(() => JSON.parse(storedText(paths.config)) as RunConfig, undefined);
   const mistake = directedTestNamed(config?.test ?? '')?.mistake;

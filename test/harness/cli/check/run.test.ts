@@ -1,6 +1,6 @@
 /** `npm run check` on a run folder reports what the run itself reported. */
 import assert from 'node:assert/strict';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Claim } from '../../../../harness/contract/claim.ts';
 import { defaultOptions } from '../../../../harness/contract/options.ts';
@@ -106,6 +106,17 @@ describe('npm run check on a run folder', () => {
       const tested = { ...config, model: 'quorum', options, guarantee: 'linearizable' } as const;
       for (const text of await accountsOf(stored(results, staleRead.history, tested)))
         assert(text.includes('Likely cause: r + w ≤ n'), text.slice(0, 1000));
+    });
+
+    it("quotes the program's own error", async () => {
+      const manifest = { name: 'store', model: 'raft', run: ['node', 'node.mjs'] };
+      const submission = { folder: folder(), manifest };
+      const paths = stored(results, staleRead.history, { ...config, guarantee: 'linearizable', submission });
+      mkdirSync(join(paths.nodes, 'n3'), { recursive: true });
+      const thrown = `TypeError: no entries\n    at apply (${join(folder(), 'node.mjs')}:7:3)\n`;
+      writeFileSync(join(paths.nodes, 'n3', 'stderr.log'), thrown);
+      for (const text of await accountsOf(paths))
+        assert(text.includes('TypeError: no entries'), text.slice(0, 1000));
     });
 
     it('names the cause if no message crossed a link', async () => {
