@@ -25,6 +25,7 @@ const packages = {
   javac: 'default-jdk-headless',
   sshd: 'openssh-server',
   sbatch: 'slurm-wlm',
+  pasta: 'passt',
   prlimit: 'util-linux',
   taskset: 'util-linux',
 } as const;

@@ -7,10 +7,12 @@ import { installation } from '../guests/native/installation.ts';
 import { compileUnplug } from '../runtime/power/unplug.ts';
 import { faketimeLibrary } from '../runtime/process/faketime.ts';
 import { freePort } from '../runtime/process/freePort.ts';
+import { runAlone } from '../runtime/process/job.ts';
 import { whyNoNamespaces, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { findProgram } from '../runtime/netns/systemPath.ts';
 import { withTemporaryFolder } from '../runtime/temporaryFolder.ts';
 import { databases } from '../targets/database/index.ts';
+import { whyNoDownloads } from '../targets/submission/downloads.ts';
 import { isLinux, requirePosix, stateOf } from '../runtime/platform.ts';
 import { whyNotInstalled, versionOf } from '../targets/database/installed.ts';
 import type { Database } from '../targets/database/database.ts';
@@ -108,6 +110,14 @@ async function examine(): Promise<readonly Finding[]> {
       message('doctor.own-network'),
     ),
     isolation(message('doctor.sandbox'), '--sandbox', whyNoSandbox(), message('doctor.can-isolate')),
+    isolation(
+      message('doctor.downloads'),
+      message('doctor.downloading-builds'),
+      await withTemporaryFolder('ordeal-doctor-', (folder) => whyNoDownloads(folder, runAlone)).catch(
+        phraseOfError,
+      ),
+      message('doctor.can-download'),
+    ),
   ];
 }
 

@@ -379,6 +379,8 @@ export interface RubricName {
   /** It was named by `--rubric`, and not fitted to the submission. Absent in older gradebooks. */
   readonly isGiven?: true;
   readonly seeds: readonly number[];
+  /** Those that students may know. Only for a rubric that also has hidden ones. */
+  readonly publicSeeds?: readonly number[];
 }
 
 /** gradebook.json */

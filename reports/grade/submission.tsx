@@ -19,6 +19,7 @@ import {
 import { isLanguage, type Language } from '../../harness/contract/language.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import { commandIn } from '../../harness/text/commandIn.ts';
+import { withValuesFromShell } from '../../harness/text/hiddenValues.ts';
 import { bandsOf } from '../data/bands.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
 import { paragraphs, visible } from '../data/text.ts';
@@ -390,7 +391,7 @@ function Repeat({
     <>
       <p class="repro">
         <span>{words.repeat}</span>
-        <code>{visible(commandIn(repeat, language), 1000)}</code>
+        <code>{visible(commandIn(withValuesFromShell(repeat), language), 1000)}</code>
       </p>
       <p class="note">
         {/^npx (--no-install )?ordeal \w+ '?\./.test(repeat) && `${words.evidence.where} `}

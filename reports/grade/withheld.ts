@@ -84,8 +84,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
   network: {
     because: () => ({ en: 'a download failed', es: 'falló una descarga' }),
     remedy: {
-      en: 'Check the connection or install the packages beforehand, and grade again',
-      es: 'Comprueba la conexión o instala antes los paquetes y vuelve a calificar',
+      en: 'A sandboxed build needs the package passt, and cannot use a proxy or mirror on this machine. Check that and the connection, or install the packages beforehand, and grade again',
+      es: 'Una compilación aislada necesita el paquete passt y no puede usar un proxy ni una réplica de esta máquina. Comprueba eso y la conexión, o instala antes los paquetes, y vuelve a calificar',
     },
   },
   sandbox: {

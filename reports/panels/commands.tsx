@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { ByLanguage } from '../../harness/contract/language.ts';
+import { withValuesFromShell } from '../../harness/text/hiddenValues.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryResults } from '../data/view.ts';
 import { useLanguage, useWords } from '../page/language.ts';
@@ -31,7 +32,7 @@ export function Commands({ results }: { readonly results: HistoryResults }): JSX
         <div class="repro">
           <p>{searchIntroduction(valid, language)}</p>
           <span>{words.search}</span>
-          <code id="sim-command">{visible(simCommand, 1000)}</code>
+          <code id="sim-command">{visible(withValuesFromShell(simCommand), 1000)}</code>
           <CopyButton id="copy-sim-command" />
         </div>
       )}
@@ -50,7 +51,7 @@ function CopyButton({ id }: { readonly id: string }): JSX.Element {
 }
 
 function Repro({ command }: { readonly command: string }): JSX.Element {
-  return <code id="repro">{visible(command, 1000)}</code>;
+  return <code id="repro">{visible(withValuesFromShell(command), 1000)}</code>;
 }
 
 /** A stored report with another command to reproduce it, for a reader on another machine. */

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import { isHeld } from '../../harness/faults/heldFault.ts';
+import { withoutValues } from '../../harness/text/hiddenValues.ts';
 import { fieldName } from '../data/fieldNames.ts';
 import { duration, plural, pluralEs } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
@@ -38,7 +39,7 @@ const scheduleMax = 200;
 
 export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.Element {
   const words = useWords(texts);
-  const { schedule, ...config } = view.config;
+  const { schedule, ...config } = withoutValues(view.config);
   // The other entries only allow a fault. The system's reactions decide when it starts and ends.
   const timed = schedule.filter((entry) => entry.params['situation'] === undefined && !isHeld(entry));
   return (

@@ -15,6 +15,7 @@ import { storedPhrase } from '../../harness/contract/messages/stored.ts';
 import type { Row } from '../../harness/contract/explanation.ts';
 import type { Variables } from '../../harness/contract/variables.ts';
 import { describeExchange } from '../data/requests.ts';
+import { withoutValues } from '../../harness/text/hiddenValues.ts';
 import { visible, visibleJson } from '../data/text.ts';
 
 interface Step {
@@ -136,7 +137,7 @@ function faultText({ f, value }: Op): Phrase | undefined {
       return message('function.started', {
         nodes,
         emptyDisk,
-        env: env ? visibleJson(env, bodyLengthMax) : '',
+        env: env ? visibleJson(withoutValues({ env }).env, bodyLengthMax) : '',
       });
     case 'node-exited':
       return message('node-exited', { node: nodes, why: storedPhrase(visible(why, bodyLengthMax)) });

@@ -405,3 +405,23 @@ describe('the CI output of grading', () => {
     );
   });
 });
+
+describe('a page of a program with environment variables', () => {
+  const env = { DB_URL: 'hunter2' };
+  const repeat = `npm run jepsen -- --rules '${JSON.stringify({ env })}'`;
+
+  it("gives their names, but not their values, in a student's report", () => {
+    const own = submissionGrade('ana', [itemGrade('reads', 0, { why, trials: [{ ...trial, repeat }] })]);
+    const page = renderSubmission({ grade: own, book, language: 'en', evidence: new Map() });
+    assert.match(page, /DB_URL/);
+    assert.doesNotMatch(page, /hunter/);
+  });
+
+  it("does the same in a run's report", () => {
+    const manifest = { name: 'store', run: ['sh', '-c', 'DB_PASSWORD=hunter3 ./store'], env };
+    const config = { ...run.config, submission: { folder: '/store', manifest } } as typeof run.config;
+    const page = renderReport({ ...run, config, results: { ...run.results, repro: repeat } });
+    assert.match(page, /DB_PASSWORD=….*DB_URL/);
+    assert.doesNotMatch(page, /hunter/);
+  });
+});

@@ -68,6 +68,8 @@ const patterns: readonly Pattern[] = [
 const buildPatterns: readonly Pattern[] = [
   ['network', /Could not resolve host|Temporary failure in name resolution|Network is unreachable/gi],
   ['network', /\b(?:EAI_AGAIN|ENOTFOUND|UnknownHostException|ProxyError)\b/g],
+  // A proxy or a mirror on the grading machine refuses a sandboxed build. These are pip, curl, Go and Java.
+  ['network', /Failed to establish a new connection|Failed to connect to|\bdial tcp\b|\bConnectException\b/g],
   ['network', /Could not transfer artifact|Couldn't resolve host|module lookup disabled by GOPROXY=off/g],
 ];
 

@@ -13,6 +13,7 @@ import { gradeWords } from '../../../reports/grade/words.ts';
 import { isSettledByTotal, pendingItems } from '../../contract/decisions.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { feedbackOf, itemResult } from './feedback.ts';
+import { revealsSeed, withoutHiddenSeeds } from './hiddenSeeds.ts';
 
 const visibilities: Readonly<Record<Visibility, string>> = {
   visible: 'visible',
@@ -27,13 +28,13 @@ export function gradescopeResults(grade: SubmissionGrade, language: string): obj
     // Gradescope requires a total unless every test has a score, so a provisional one cannot be left out.
     score,
     execution_time: Math.round(seconds),
-    output: remarkOn(grade, language),
+    output: withoutHiddenSeeds(remarkOn(grade, language), grade.rubric),
     output_format: 'text',
     visibility: 'visible',
     // The grader's output may reveal hidden tests.
     stdout_visibility: 'hidden',
     extra_data: { needsPerson },
-    tests: items.map((item) => testOf(item, grade, language)),
+    tests: items.flatMap((item) => testsOf(item, grade, language)),
   };
 }
 
@@ -51,10 +52,19 @@ function remarkOn(grade: SubmissionGrade, language: string): string {
     .join('\n');
 }
 
-function testOf(item: ItemGrade, grade: SubmissionGrade, language: string): object {
+/**
+ * Students can submit again until the grades are published. Until then an item names no hidden seed, and a command that
+ * has one waits in an entry of its own.
+ */
+function testsOf(item: ItemGrade, grade: SubmissionGrade, language: string): readonly object[] {
   const { id, title, points, max, status, visibility, trials } = item;
-  const repeat = decidingTrial(trials, status === 'withheld')?.repeat;
-  return {
+  const isEarly = visibility === 'visible' || visibility === 'after-due-date';
+  const hasFeedback = points !== max || item.decision !== undefined;
+  const trial = hasFeedback ? decidingTrial(trials, status === 'withheld') : undefined;
+  const command = commandIn(trial?.repeat ?? '', language);
+  const isDeferred = isEarly && trial !== undefined && command !== '' && revealsSeed(trial, grade.rubric);
+  const shown = (text: string): string => (isEarly ? withoutHiddenSeeds(text, grade.rubric) : text);
+  const test = {
     number: id,
     name: textIn(title, language),
     // Without a score, Gradescope shows an item as neither passed nor failed.
@@ -64,10 +74,9 @@ function testOf(item: ItemGrade, grade: SubmissionGrade, language: string): obje
       status: points === max ? 'passed' : 'failed',
     }),
     output: [
-      ...(points === max && item.decision === undefined
-        ? []
-        : [itemResult(item, grade, language), repeat && commandIn(repeat, language)]),
-      evidenceLine(item, gradeWords(language)),
+      hasFeedback && shown(itemResult(item, grade, language)),
+      !isDeferred && command,
+      shown(evidenceLine(item, gradeWords(language))),
     ]
       .filter(Boolean)
       .join('\n'),
@@ -75,4 +84,12 @@ function testOf(item: ItemGrade, grade: SubmissionGrade, language: string): obje
     visibility: visibilities[visibility],
     tags: [isSettledByTotal(item, grade) ? 'decided' : status],
   };
+  const deferred = {
+    number: id,
+    name: `${test.name}: ${gradeWords(language).repeat}`,
+    output: command,
+    output_format: 'text',
+    visibility: visibilities['after-published'],
+  };
+  return isDeferred ? [test, deferred] : [test];
 }

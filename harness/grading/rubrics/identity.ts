@@ -6,7 +6,9 @@ import { functionsOf } from './functions.ts';
 
 /** `filesHash` is that of the teacher's files. */
 export function rubricName(rubric: Rubric, filesHash?: string): RubricName {
-  const name = { title: rubric.title, hash: rubricHash(rubric), seeds: seedsOf(rubric) };
+  const { public: publicSeeds = [], hidden = [] } = rubric.seeds ?? {};
+  const seeds = { seeds: seedsOf(rubric), ...(hidden.length > 0 && { publicSeeds }) };
+  const name = { title: rubric.title, hash: rubricHash(rubric), ...seeds };
   const hasFiles = rubric.overlay !== undefined || functionsOf(rubric).length > 0;
   return hasFiles && filesHash !== undefined ? { ...name, filesHash } : name;
 }

@@ -15,6 +15,7 @@ import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { isSystemPath } from '../../runtime/sandbox/bubblewrap.ts';
 import { contains, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
+import { isInOrdeal } from '../../runtime/sandbox/ownPackage.ts';
 import { secretPaths } from '../../runtime/sandbox/secretPaths.ts';
 import { overlaidName } from './overlaid.ts';
 
@@ -81,7 +82,7 @@ function linkContent(link: string, root: string): Buffer | string {
 
 /** A virtual environment links to the system Python, which the sandbox exposes to every program anyway. */
 function isPublic(target: string): boolean {
-  if (secretPaths().some((secret) => contains(secret, target))) return false;
+  if (isInOrdeal(target) || secretPaths().some((secret) => contains(secret, target))) return false;
   const home = homedir();
   const hidden = [home, process.cwd()];
   const tools = toolFolders({ env: process.env, home, hidden });

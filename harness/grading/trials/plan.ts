@@ -45,7 +45,7 @@ const directedSeconds = 5;
 
 const defaultSimulatedSeeds = 20;
 /** The rubric's seed 7 stands for the simulated seeds from 7000. */
-const seedsPerSeed = 1000;
+export const seedsPerSeed = 1000;
 const seedLimit = 1_000_000_000;
 /** Whether a program starts at all can only be seen on real processes. */
 export const startTests: readonly string[] = ['write-and-read', 'count-and-read'];

@@ -1,4 +1,5 @@
 /** Turns the command that the grader ran into the one that a student runs: in their own folder, as the hand-out sets it up. */
+import { withValuesFromShell } from '../../text/hiddenValues.ts';
 import { shellQuote, typedWords } from '../../text/shellQuote.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
@@ -21,5 +22,5 @@ export function studentCommand(command: string, student: TrialOptions = {}): str
   }
   // A calibration grades reference models, which have no folder.
   const path = remove('submission', 2) ? ` ${shellQuote(student.submission ?? '.')}` : '';
-  return `npx --no-install ordeal ${name}${path}${words.join('')}`;
+  return withValuesFromShell(`npx --no-install ordeal ${name}${path}${words.join('')}`);
 }

@@ -98,7 +98,7 @@ function sandboxed({ command }: Invocation, own: readonly string[], place: HostP
     String(descriptors.output + 1 + at),
     path,
   ]);
-  const program = { command, workingDirectory: folder, readable, writable: [], isOffline: true };
+  const program = { command, workingDirectory: folder, readable, writable: [], network: 'none' } as const;
   const kept = Object.entries(process.env).filter(([name]) => inherited.test(name));
   return {
     command: [...bubblewrapPrefix(program, { machine, limits: nodeLimits, files }), ...command],

@@ -22,6 +22,7 @@ const packages: Readonly<Record<string, string>> = {
   nft: 'nftables',
   bwrap: 'bubblewrap',
   prlimit: 'util-linux',
+  pasta: 'passt',
 };
 const namespaceTools = ['setpriv', 'unshare', 'nsenter', 'ip', 'nft'];
 const sandboxTools = ['bwrap', 'prlimit'];
@@ -85,7 +86,7 @@ export function whyNoHostNames(hostsFile: string): Phrase | null {
 }
 
 /** A message with the install command for missing tools; null if none is missing. */
-function missingPrograms(programs: readonly string[]): Phrase | null {
+export function missingPrograms(programs: readonly string[]): Phrase | null {
   if (!isLinux) return message('machine.not-linux');
   const missing = programs.filter((program) => findProgram(program) === null);
   if (missing.length === 0) return null;

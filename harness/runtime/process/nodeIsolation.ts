@@ -46,6 +46,6 @@ export interface SandboxedProgram {
   readonly disk?: MountedDisk;
   /** How often it was started before. It then gets another process id. */
   readonly earlierStarts?: number;
-  /** It gets no network, instead of the caller's. */
-  readonly isOffline?: boolean;
+  /** What it gets instead of the caller's network. `internet` leads to other machines only. */
+  readonly network?: 'none' | 'internet';
 }

@@ -14,7 +14,7 @@ import type { ProcessFailure } from '../../contract/processFailure.ts';
 import type { Damage, PowerLoss } from '../../contract/runtime.ts';
 import { withVariables, type Variables } from '../../contract/variables.ts';
 import { errorLineIn, lastComplaintIn, mentionsError } from '../../text/errorLine.ts';
-import { shellCommand } from '../../text/shellQuote.ts';
+import { shownCommand } from '../../text/hiddenValues.ts';
 import type { Disks } from '../power/disks.ts';
 import { coveredFolder, NodeDisk } from '../sandbox/nodeDisk.ts';
 import { removeKept } from '../sandbox/temporaryFolders.ts';
@@ -446,7 +446,7 @@ export class NodeSlot implements TestedNode {
     const [name = ''] = program.command;
     const lines = [
       message('cannot-spawn', { node: this.place.node, error: error.message }),
-      message('command', { command: shellCommand(program.command) }),
+      message('command', { command: shownCommand(program.command) }),
       message('hint', {
         hint: spawnHint(name, error.message, program.workingDirectory ?? this.place.dataDirectory),
       }),

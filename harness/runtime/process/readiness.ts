@@ -17,7 +17,7 @@ import { isLinux, tcpSockets } from '../platform.ts';
 import { startHint, type StartEvidence } from './startHint.ts';
 import { HarnessError, ProgramError } from '../../contract/exit.ts';
 import type { Ending, ProcessFailure } from '../../contract/processFailure.ts';
-import { shellCommand } from '../../text/shellQuote.ts';
+import { shownCommand } from '../../text/hiddenValues.ts';
 import type { NodePlace, NodeProgram } from './program.ts';
 import type { ReadyClock } from './readyClock.ts';
 import type { Exit } from './supervisor/control.ts';
@@ -126,7 +126,7 @@ export function describeNeverReady(failure: NeverReady): Phrase {
   return joined(
     [
       message('node-failed', { node: place.node, what: describeFailure(failure) }),
-      phrase`  ${message('command', { command: shellCommand(program.command) })}`,
+      phrase`  ${message('command', { command: shownCommand(program.command) })}`,
       ...(program.workingDirectory === undefined
         ? []
         : [phrase`  ${message('in-folder', { folder: program.workingDirectory })}`]),

@@ -1,6 +1,6 @@
 /**
  * Sandboxes a program with bubblewrap. The program sees only the machine's tools (read-only), its own folders and its
- * own processes. It shares the caller's network, or has none.
+ * own processes. Of Ordeal it sees only the files that it is given. It shares the caller's network, or has its own.
  */
 import { existsSync, lstatSync, mkdirSync, readdirSync, readlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -11,6 +11,8 @@ import { diskMounts, temporaryOn } from './nodeDisk.ts';
 import { inMemory, keptIn } from './temporaryFolders.ts';
 import { contains, installationsFor, packagesAbove, type Machine } from './toolFolders.ts';
 import { credentialMasks, mavenFiles } from './toolCredentials.ts';
+import { internetPrefix, resolverSettings } from './internet.ts';
+import { ordealIn } from './ownPackage.ts';
 import { secretMasks } from './secretPaths.ts';
 
 /** Generous for one node; meant to stop runaway programs. */
@@ -68,6 +70,7 @@ export class Bubblewrap implements Sandbox {
   private readonly machine: Machine;
   private readonly passwdFile: string;
   private readonly emptyFile: string;
+  private readonly resolverFile: string;
 
   /** `folder` receives the sandbox's passwd file, which names `home`. */
   constructor(folder: string, machine: Machine, limits: Limits, home = '/') {
@@ -75,6 +78,7 @@ export class Bubblewrap implements Sandbox {
     this.limits = limits;
     this.passwdFile = join(folder, 'passwd');
     this.emptyFile = join(folder, '.empty');
+    this.resolverFile = join(folder, 'resolv.conf');
     mkdirSync(folder, { recursive: true });
     writeFileSync(this.passwdFile, passwdWith(home));
     writeFileSync(this.emptyFile, '');
@@ -83,6 +87,10 @@ export class Bubblewrap implements Sandbox {
   enter(program: SandboxedProgram): readonly string[] {
     const { machine, limits, passwdFile, emptyFile } = this;
     const files = ['--ro-bind', passwdFile, '/etc/passwd'];
+    if (program.network === 'internet') {
+      writeFileSync(this.resolverFile, resolverSettings());
+      files.push('--ro-bind', this.resolverFile, '/etc/resolv.conf');
+    }
     return bubblewrapPrefix(program, { machine, limits, files, emptyFile });
   }
 }
@@ -111,17 +119,20 @@ export function bubblewrapPrefix(
   const tools = installationsFor(command[0] ?? '', machine);
   const packages = [workingDirectory, ...readable].flatMap(packagesAbove);
   const masked = maskedFolders(machine);
-  const wanted = [...tools, ...packages, ...readable].filter((path) => !isAlwaysExposed(path, masked));
+  const shown = [...tools, ...packages, ...readable];
+  const wanted = shown.filter((path) => !isAlwaysExposed(path, masked));
   // Inside a mounted installation, a path may be a link, on which nothing can be mounted.
   const mountedTools = tools.filter((tool) => wanted.includes(tool));
   const isInTool = (path: string): boolean => mountedTools.some((tool) => path.startsWith(`${tool}/`));
-  const reads = new Set(wanted.filter((path) => !isInTool(path)));
+  const outer = wanted.filter((path) => !isInTool(path));
+  const { reads, covers } = withoutOrdeal(outer, shown, masked);
   const mountPoints = [...reads, ...writable, ...(disk === undefined ? [] : [disk.folder])];
   return [
     ...firstOomVictim,
+    ...(program.network === 'internet' ? internetPrefix() : []),
     ...['prlimit', `--fsize=${bytes(fileMiB)}`, '--core=0'],
     ...['bwrap', ...unshareFlags, '--uid', userId, '--gid', userId, '--die-with-parent'],
-    ...(program.isOffline === true ? ['--unshare-net'] : []),
+    ...(program.network === 'none' ? ['--unshare-net'] : []),
     ...systemMounts(),
     ...masked.flatMap((folder) => ['--tmpfs', folder]),
     ...['--proc', '/proc', '--dev', '/dev'],
@@ -129,7 +140,10 @@ export function bubblewrapPrefix(
       ? inMemory(bytes(memoryMiB))
       : keptIn(temporary, mountPoints, disk && temporaryOn(disk))),
     ...files,
-    ...[...reads].flatMap(readOnly),
+    // A mount hides what was mounted below its path, so the outer ones come first.
+    ...[...new Set([...reads, ...covers])]
+      .toSorted((one, other) => one.length - other.length)
+      .flatMap((path) => (reads.has(path) ? readOnly(path) : ['--tmpfs', path])),
     // A link that is not mounted itself leads to another of the tools.
     ...tools
       .filter((tool) => reads.has(tool) || !isLink(tool))
@@ -138,9 +152,29 @@ export function bubblewrapPrefix(
     ...(disk === undefined ? [] : diskMounts(disk)),
     ...writable.flatMap((folder) => ['--bind', folder, folder]),
     ...Object.entries(env).flatMap(([name, value]) => ['--setenv', name, value]),
+    ...covers.flatMap((folder) => ['--remount-ro', folder]),
     ...['--remount-ro', '/dev', '--remount-ro', '/', '--chdir', workingDirectory],
     ...initAfter(program.earlierStarts ?? 0),
   ];
+}
+
+/**
+ * The empty folders that cover Ordeal in the `mounted` paths and the system's. What must be `shown` below such a cover,
+ * like the program that hosts a simulated node, is mounted on top of it.
+ */
+function withoutOrdeal(
+  mounted: readonly string[],
+  shown: readonly string[],
+  masked: readonly string[],
+): { readonly reads: ReadonlySet<string>; readonly covers: readonly string[] } {
+  const inSystem = mountedSystemFolders()
+    .flatMap(ordealIn)
+    .filter((path) => isAlwaysExposed(path, masked));
+  const outer = [...inSystem, ...mounted.flatMap(ordealIn)];
+  const inner = shown.filter((path) => outer.some((cover) => contains(cover, path)));
+  const reads = new Set([...mounted, ...inner]);
+  const covers = new Set([...outer, ...inner.flatMap(ordealIn)]);
+  return { reads, covers: [...covers.difference(reads)] };
 }
 
 /** Ends bubblewrap's arguments. A first start has bubblewrap's own process 1. */

@@ -5,6 +5,8 @@
 import { existsSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
+import { isInOrdeal } from './ownPackage.ts';
+import { isToolchainPrefix } from './toolchainPrefix.ts';
 import { userPackages } from './userPackages.ts';
 
 /** The user's environment. */
@@ -18,10 +20,12 @@ export interface Machine {
 /** The installations on the PATH, and the user's packages. */
 export function toolFolders(machine: Machine): readonly string[] {
   const { env, home } = machine;
-  const onPath = (env['PATH'] ?? '').split(delimiter).flatMap((folder) => toolOf(folder, machine));
+  const onPath = (env['PATH'] ?? '')
+    .split(delimiter)
+    .flatMap((folder) => prefixOf(folder, machine) ?? [folder]);
   const packages = Object.values(userPackages(env, home))
     .flatMap((value) => value.split(delimiter))
-    .flatMap((folder) => partsOf(folder, machine));
+    .flatMap((folder) => partsOf(folder, machine) ?? [folder]);
   return exposable([...onPath, ...packages], machine);
 }
 
@@ -35,17 +39,25 @@ export function installationsFor(program: string, machine: Machine): readonly st
   return [...new Set([...folders, ...folders.map(realPathOf)])];
 }
 
-/** The installations that a program needs: that of each link on the way to it, and the base of a virtual environment. */
+/**
+ * The installations that a program needs: that of each link on the way to it, and the base of a virtual environment. A
+ * submission can name any path, so of a program that is neither on the PATH nor in a toolchain, only the file is shown.
+ */
 export function programFolders(program: string, machine: Machine): readonly string[] {
   const path = (machine.env['PATH'] ?? '').split(delimiter);
-  const candidates = isAbsolute(program) ? [program] : path.map((folder) => join(folder, program));
-  const found = candidates.find((place) => existsSync(place));
+  const candidates = program.includes('/') ? [program] : path.map((folder) => join(folder, program));
+  const found = candidates.find((place) => isAbsolute(place) && isFile(place));
   if (found === undefined) return [];
-  const folders = [...new Set([found, ...basePythonOf(found)].flatMap((one) => linksFrom(one)).map(dirname))];
-  return exposable(
-    folders.flatMap((folder) => toolOf(folder, machine)),
-    machine,
+  const isOnPath = path.some((folder) => resolve(folder) === dirname(found));
+  const files = [...new Set([found, ...basePythonOf(found)].flatMap((one) => linksFrom(one)))];
+  const shown = files.flatMap(
+    (file) => prefixOf(dirname(file), machine) ?? [isOnPath ? dirname(file) : file],
   );
+  return exposable(shown, machine).filter((place) => !isInOrdeal(place) || isToolchainPrefix(place));
+}
+
+function isFile(path: string): boolean {
+  return orElse(() => statSync(path).isFile(), false);
 }
 
 /** Every path by which an existing file is reached, from this one to the real one. */
@@ -59,7 +71,7 @@ function linksFrom(path: string, earlier: readonly string[] = []): readonly stri
 /** A virtual environment has no standard library, and its interpreter may be a copy. Empty for other programs. */
 function basePythonOf(program: string): readonly string[] {
   const file = join(dirname(program), '..', 'pyvenv.cfg');
-  const settings = orElse(() => (statSync(file).isFile() ? readFileSync(file, 'utf8') : ''), '');
+  const settings = orElse(() => (isFile(file) ? readFileSync(file, 'utf8') : ''), '');
   const [, home] = /^home *= *(.+)/m.exec(settings) ?? [];
   if (home === undefined) return [];
   const [, version = '3'] = /^version\w* *= *(\d+\.\d+)/m.exec(settings) ?? [];
@@ -77,20 +89,20 @@ export function packagesAbove(folder: string): readonly string[] {
   return [...(existsSync(packages) ? [packages] : []), ...(parent === folder ? [] : packagesAbove(parent))];
 }
 
-/** `~/.nvm/versions/node/v20/bin` needs its sibling folders; `~/bin` does not. */
-function toolOf(folder: string, machine: Machine): readonly string[] {
+/** `~/.nvm/versions/node/v20/bin` needs its sibling folders; `~/bin` and `teaching/bin` do not, and get undefined. */
+function prefixOf(folder: string, machine: Machine): readonly string[] | undefined {
   const prefix = dirname(folder);
-  const isTool = /^(s?bin|shims)$/.test(basename(folder)) && !isPrivate(prefix, machine);
-  return isTool ? partsOf(prefix, machine) : [folder];
+  if (!/^(s?bin|shims)$/.test(basename(folder)) || isPrivate(prefix, machine)) return undefined;
+  return partsOf(prefix, machine) ?? (isToolchainPrefix(prefix) ? [prefix] : undefined);
 }
 
-/** `~/.local` and GOPATH also contain private data, so only parts are exposed. */
-function partsOf(folder: string, { env, home }: Machine): readonly string[] {
+/** `~/.local` and GOPATH also contain private data, so only parts are exposed. Undefined for other folders. */
+function partsOf(folder: string, { env, home }: Machine): readonly string[] | undefined {
   const parts: Readonly<Record<string, readonly string[]>> = {
     [join(home, '.local')]: ['bin', 'lib'],
     [env['GOPATH'] ?? join(home, 'go')]: ['bin', 'pkg'],
   };
-  return parts[folder]?.map((part) => join(folder, part)) ?? [folder];
+  return parts[folder]?.map((part) => join(folder, part));
 }
 
 function exposable(folders: readonly string[], machine: Machine): readonly string[] {

@@ -52,6 +52,18 @@ export const doctorMessages = {
     en: () => 'nodes can be isolated from the rest of this machine',
     es: () => 'los nodos se pueden aislar del resto de esta máquina',
   }),
+  'doctor.downloads': entry({
+    en: () => 'downloads',
+    es: () => 'descargas',
+  }),
+  'doctor.downloading-builds': entry({
+    en: () => 'sandboxed builds that download',
+    es: () => 'compilaciones aisladas que descargan',
+  }),
+  'doctor.can-download': entry({
+    en: () => 'they can reach the internet, but no service of this machine',
+    es: () => 'pueden llegar a internet, pero a ningún servicio de esta máquina',
+  }),
   'doctor.supported': entry({
     en: () => 'supported',
     es: () => 'compatible',

@@ -29,6 +29,21 @@ export const machineMessages = {
     es: ({ error }) =>
       `bubblewrap es demasiado antiguo o tiene setuid (${error}): instala bubblewrap 0.7.0 o posterior, sin setuid`,
   }),
+  'machine.pasta-failed': entry<Texts<'error'>>({
+    en: ({ error }) =>
+      `pasta failed (${error}): it needs an IPv4 route to the internet, and access to /dev/net/tun`,
+    es: ({ error }) => `pasta falló (${error}): necesita una ruta IPv4 a internet y acceso a /dev/net/tun`,
+  }),
+  'machine.no-downloads': entry<Texts<'why'>>({
+    en: ({ why }) => `the build had no network, because ${why}`,
+    es: ({ why }) => `la compilación no tuvo red, porque ${why}`,
+  }),
+  'machine.only-internet': entry({
+    en: () =>
+      'a sandboxed build reaches other machines by IPv4, but no service of this one: use a proxy or mirror on another machine, or install the packages beforehand',
+    es: () =>
+      'una compilación aislada llega a otras máquinas por IPv4, pero a ningún servicio de esta: usa un proxy o una réplica en otra máquina, o instala antes los paquetes',
+  }),
   'machine.namespaces-forbidden': entry<Texts<'error' | 'hint'>>({
     en: ({ error, hint }) => `this system does not allow creating namespaces (${error}): ${hint}`,
     es: ({ error, hint }) => `este sistema no permite crear espacios de nombres (${error}): ${hint}`,

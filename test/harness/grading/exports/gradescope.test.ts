@@ -3,7 +3,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
-import { rubricHash } from '../../../../harness/grading/rubrics/identity.ts';
+import { searchName } from '../../../../harness/contract/statement.ts';
+import { rubricHash, rubricName } from '../../../../harness/grading/rubrics/identity.ts';
 import { loadRubric, rubricNames } from '../../../../harness/grading/rubrics/select.ts';
 import { autograder } from '../../../../harness/grading/exports/autograder.ts';
 import { gradescopeResults } from '../../../../harness/grading/exports/gradescope.ts';
@@ -38,6 +39,39 @@ describe('results for Gradescope', () => {
         ['passed', 'after_due_date'],
       ],
     );
+  });
+
+  it('name no hidden seed before the grades are published', () => {
+    const trial = (name: string, seed: number, outcome: 'held' | 'violated' = 'violated') =>
+      ({ name, outcome, repeat: `npx ordeal sim . --seed ${seed}`, seconds: 1 }) as const;
+    const held = [trial('seeds 1000–1019', 1000, 'held'), trial('seeds 71000–71019', 71000, 'held')];
+    const items = [
+      itemGrade('passes', 10, { trials: held }),
+      itemGrade('public', 0, { trials: [trial('seed 1004', 1004), trial('seed 71', 71)] }),
+      itemGrade('real', 0, { trials: [trial('seed 71', 71)], why: 'seed 71: a stale read' }),
+      itemGrade('due', 0, { trials: [trial('seed 71004', 71004)], visibility: 'after-due-date' }),
+      itemGrade('search', 0, { trials: [trial(searchName, 1071)] }),
+    ];
+    const rubric = rubricName({ ...loadRubric('quorum'), seeds: { public: [1], hidden: [71] } });
+    for (const language of ['en', 'es']) {
+      const { tests } = gradescopeResults({ ...submissionGrade('ana', items), rubric }, language) as {
+        tests: { number: string; output: string; visibility: string }[];
+      };
+      const early = tests.filter(({ visibility }) => visibility !== 'after_published');
+      assert.equal(early.length, items.length);
+      assert.doesNotMatch(JSON.stringify(early), /71/);
+      assert.match(JSON.stringify(early), /1000–1019.*--seed 1004.*a stale read/);
+      assert.deepEqual(
+        tests
+          .filter((test) => !early.includes(test))
+          .map(({ number, output }) => [number, /\d+/.exec(output)![0]]),
+        [
+          ['real', '71'],
+          ['due', '71004'],
+          ['search', '1071'],
+        ],
+      );
+    }
   });
 
   it('do not show a withheld item as failed', () => {

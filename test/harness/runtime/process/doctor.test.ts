@@ -21,6 +21,7 @@ describe('npm run jepsen -- doctor', () => {
       'libfaketime',
       'power loss',
       'tracing',
+      'downloads',
     ])
       assert.ok(names.includes(name), name);
     assert.ok(names.some((name) => name.startsWith('fdatasync')));

@@ -66,6 +66,7 @@ describe('a program in a sandbox', () => {
 
   it('sees the installations of Maven, npm and Cargo without their credentials', () => {
     place('home/maven/bin/mvn');
+    place('home/maven/bin/m2.conf');
     place('home/.cargo/bin/cargo');
     symlinkSync(join(folder(), 'home/maven'), join(folder(), 'home/tool'));
     const settings = [

@@ -15,7 +15,7 @@ describe('secret paths', () => {
   it('are hidden in an installation on the PATH, under each of its names', async function () {
     needsSandbox(this);
     const files = { 'bin/tool': 'tool ', 'hidden.mjs': 'hidden ', 'solution/node.py': 'solution ' };
-    filesIn(at('course'), files);
+    filesIn(at('course'), { ...files, 'pyvenv.cfg': '' });
     symlinkSync('course', at('current'));
     const paths = ['course', 'current'].flatMap((name) =>
       Object.keys(files).map((file) => at(join(name, file))),
