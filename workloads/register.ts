@@ -25,6 +25,7 @@ export const register: Workload = {
   name: 'register',
   meaning: 'reads, writes and compare-and-set on several keys',
   needs: [['read', 'write']],
+  optional: ['cas'],
   spec: casRegister.name,
   generator: (options) =>
     onKeys(

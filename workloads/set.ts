@@ -24,6 +24,7 @@ export const set: Workload = {
   name: 'set',
   meaning: 'unique elements are added to sets, some are removed, and whole sets are read',
   needs: [['add', 'elements']],
+  optional: ['remove'],
   spec: setSpec.name,
   generator: (options) =>
     onKeys(

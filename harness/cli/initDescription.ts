@@ -9,7 +9,7 @@ import type { Manifest } from '../contract/submission.ts';
 import {
   draftName,
   namesIn,
-  reservedFor,
+  reservedForRubric,
   whyNotWorking,
   withDrafting,
   type Drafting,
@@ -102,7 +102,7 @@ async function draftAnew(file: string, work: Work): Promise<Phrase | undefined> 
   mkdirSync(folder, { recursive: true });
   const { manifest, notes, failure } = await tryAndWrite(program, draft, flags.language, signal);
   rmSync(join(folder, manifestName), { force: true });
-  const demands = reservedFor('rubric', manifest);
+  const demands = reservedForRubric(manifest);
   const fields = Object.entries({ ...manifest, name: basename(folder) });
   const described = Object.fromEntries(
     fields.filter(([name]) => !demands.includes(name)),

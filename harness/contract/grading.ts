@@ -2,6 +2,7 @@
  * The types of grading. A rubric lists what is tested and what it is worth; a gradebook records the results.
  * Grades follow from the rubric and the trials alone (grading/scoring/mark.ts).
  */
+import type { Cause } from './cause.ts';
 import type { Part, Row } from './explanation.ts';
 import type { Disturbance } from './disturbance.ts';
 import type { EnteredMark, MarkChange, NotEntered } from './enteredMark.ts';
@@ -29,8 +30,15 @@ export function textIn(text: Text, language: string): string {
   return text[language] ?? text['en'] ?? Object.values(text)[0] ?? '';
 }
 
-/** Overrides for a program's submission.json. With `run` they replace it. `client` is relative to the rubric. */
-export type ProgramRules = Partial<Omit<Manifest, 'name' | 'random' | 'statement' | 'overlay'>>;
+/** What a rubric puts into a program's manifest. With `run`, that is all of it. `client` is relative to the rubric. */
+export interface ProgramRules extends Partial<
+  Omit<Manifest, 'name' | 'random' | 'statement' | 'overlay' | 'proxy' | 'state'>
+> {
+  /** Without a `run`, the student says how it starts. */
+  readonly proxy?: Partial<NonNullable<Manifest['proxy']>>;
+  /** Without a `path`, the student says where it is. */
+  readonly state?: string | Partial<Exclude<Manifest['state'], string | undefined>>;
+}
 
 /** As in harness/contract/schemas/rubric.schema.json. */
 export interface Rubric extends ProgramRules {
@@ -122,7 +130,7 @@ export interface RandomRuns {
   readonly faultIntervalSeconds?: number;
   /** How many short seeds make up one run in virtual time. Default: 20. */
   readonly simulatedSeeds?: number;
-  /** Some of those seeds have four or five nodes, as in `sim`, unless the rubric or the program states a size. */
+  /** Some of those seeds have four or five nodes, as in `sim`, unless the rubric states a size. */
   readonly variesSize?: boolean;
   /** Nodes crash only if the tests of these earlier items earned points, so that a lack of durability is paid for once. */
   readonly crashesRequire?: readonly string[];
@@ -199,52 +207,6 @@ export interface Doubt {
   readonly cause: Cause;
   /** The version that may be too old. A rubric that states it dismisses the doubt. */
   readonly tool?: ToolVersion;
-}
-
-/**
- * What has to be remedied before a withheld item can be graded.
- * - `missing`: the machine lacks the package, library or command `name`;
- * - `toolchain`: the program may need the newer version `name` of its language;
- * - `rename`: the sandbox refused a rename between two of its mounts;
- * - `disk`, `folder`: the folder `name` was full, or programs could not be written or run in it;
- * - `limit`, `network`, `sandbox`, `overload`: the machine ran out of something else, could not download, could not
- *   isolate the program, or was too busy;
- * - `disturbance`: Ordeal was suspended, or a process was lost, which the program may have caused;
- * - `machine`: any other error of the machine;
- * - `build`: the build failed, and nothing shows whose fault that is;
- * - `link`: the submission links into another;
- * - `path`: the rubric names the path `name`, which the nodes cannot reach;
- * - `function`: the teacher's function `name` threw something other than a failed assertion, or did not end;
- * - `crash`: a node crashed in a generated run, and no item promises responses or the simulator may be the cause;
- * - `assumed`: a violation rests on an assumption that neither the manifest nor the rubric states;
- * - `unserved`: the program did not serve a request that the directed test `name` needs, but does not demand.
- */
-export interface Cause {
-  readonly kind:
-    | 'missing'
-    | 'import'
-    | 'toolchain'
-    | 'rename'
-    | 'disk'
-    | 'folder'
-    | 'limit'
-    | 'network'
-    | 'sandbox'
-    | 'overload'
-    | 'disturbance'
-    | 'machine'
-    | 'build'
-    | 'adapter'
-    | 'description'
-    | 'link'
-    | 'path'
-    | 'overlay'
-    | 'function'
-    | 'storm'
-    | 'crash'
-    | 'assumed'
-    | 'unserved';
-  readonly name?: string;
 }
 
 /**

@@ -73,4 +73,6 @@ export interface Statement extends Conditions {
   /** How long a client waits for a response, and how long it retries, in seconds. */
   readonly patience: number;
   readonly promises: readonly ItemPromise[];
+  /** Real processes play the run that the seed draws, as the simulator does. By default they only get overlapping clients. */
+  readonly drawsRealRuns?: true;
 }

@@ -25,7 +25,7 @@ import type { PlanSettings } from './planner.ts';
 
 /** Far longer than any run takes. It only stops one that hangs. */
 const timeLimitSeconds = 3600;
-/** A real run takes a second or two. That of a slow program ends early, and is judged as far as it got. */
+/** A real run of overlapping clients takes a second or two. That of a slow program ends early, and is judged as far as it got. */
 const realSecondsMax = 10;
 
 export interface SearchPlan<Model extends System> extends Plan<Model> {
@@ -49,9 +49,9 @@ export function planSearch<Model extends System>(
   return planActions(target, runtime, (...drawn) => actions ?? drawRun(...drawn, revision), revision);
 }
 
-/** For real processes: overlapping clients, and no faults. Throws UsageError. */
+/** For real processes. Throws UsageError. */
 export function planRealSearch<Model extends System>(target: SystemUnderTest<Model>): SearchPlan<Model> {
-  return planActions(target, undefined, drawOverlappingRun);
+  return planActions(target, undefined, drawRun);
 }
 
 /** Without a `runtime`, the run is on real processes. */
@@ -61,16 +61,18 @@ function planActions<Model extends System>(
   draw: (statement: Statement, layout: Layout, seed: number) => readonly SearchAction[],
   revision?: number,
 ): SearchPlan<Model> {
-  const timeLimit = runtime === undefined ? realSecondsMax : timeLimitSeconds;
   const { seed = 1, set = [] } = target.settings;
-  const common = { ...target.settings, seed, test: searchName, rate: 0, timeLimit };
+  const common = { ...target.settings, seed, test: searchName, rate: 0, timeLimit: timeLimitSeconds };
   const { config } = planRun(target, { ...common, directed: { name: searchName, faults: [] } }, runtime);
-  const statement = { ...checkedStatement(config), ...(runtime === undefined && { faults: [] }) };
+  const stated = checkedStatement(config);
+  const onlyOverlaps = runtime === undefined && stated.drawsRealRuns !== true;
+  const statement = { ...stated, ...(onlyOverlaps && { faults: [] }) };
   const { data, overlap = 1, faults = [] } = statement;
-  // The command that repeats a real run has no seed.
-  const drawn = optionsFor(runtime === undefined ? 0 : seed, statement, config);
+  // The command that repeats overlapping clients has no seed.
+  const drawn = optionsFor(onlyOverlaps ? 0 : seed, statement, config);
   const settings: PlanSettings = {
     ...common,
+    ...(onlyOverlaps && { timeLimit: realSecondsMax }),
     nodes: Math.max(nodesMinDefault, config.nodes),
     workload: data === 'counter' ? 'counter' : 'register',
     set: [
@@ -88,7 +90,7 @@ function planActions<Model extends System>(
   const { entrances } = plan.description.roster;
   const nodes = cluster.members.map((_, at) => at + 1);
   const proxy = cluster.members.includes(entrances[0]!) ? undefined : nodes.length + 1;
-  const actions = draw(statement, { nodes, proxy }, seed);
+  const actions = (onlyOverlaps ? drawOverlappingRun : draw)(statement, { nodes, proxy }, seed);
   const recordsLogs = data === 'log' && applies('recorded-logs', revision);
   const script = { actions, isReal: runtime === undefined, recordsLogs };
   return {

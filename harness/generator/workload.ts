@@ -61,6 +61,8 @@ export interface Workload {
   readonly keepsKeys?: boolean;
   /** Alternative sets of required actions. The service must support every action in at least one set. */
   readonly needs: readonly (readonly ActionKind[])[];
+  /** Further actions, which it generates if the service supports them. */
+  readonly optional?: readonly ActionKind[];
   /**
    * Explains why this workload would report false violations for a correct service with these capabilities and
    * claims. Returns null, or is absent, if it would not.

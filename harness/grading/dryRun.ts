@@ -14,6 +14,7 @@ import { labelOf } from './exports/roster.ts';
 import { prepareClass, setUp, surveyClass, type GradeOptions, type Survey } from './grade.ts';
 import { estimateFor } from './gradeAll.ts';
 import { planOrSettle } from './gradeSubmission.ts';
+import { withheldItem } from './scoring/itemGrade.ts';
 import { capacityFor } from './capacity.ts';
 import { reconcile } from './scoring/reconcile.ts';
 import { executesOwnFile, type GradableSubmission } from './submissions/assignRubrics.ts';
@@ -157,8 +158,9 @@ function obstaclesOf(
 ): readonly Obstacle[] {
   const byReason = new Map<string, Obstacle>();
   for (const item of submission.rubric.items) {
-    const settled = planOrSettle(submission, item, isolation);
-    if (!('status' in settled)) continue;
+    const plan = planOrSettle(submission, item, isolation);
+    const settled = 'status' in plan ? plan : plan.unchecked && withheldItem(item, plan.unchecked.why);
+    if (settled === undefined) continue;
     const why = textIn(localized(settled, language).why ?? '', language);
     const items = [...(byReason.get(why)?.items ?? []), item.id];
     byReason.set(why, { isWithheld: settled.status === 'withheld', why, items });

@@ -10,17 +10,17 @@ import {
   type RubricItem,
   type SubmissionGrade,
 } from '../contract/grading.ts';
-import { message, phraseOf, phraseOfError, withCoded } from '../contract/messages/index.ts';
+import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { Problem } from '../contract/results.ts';
 import { MissingManifest } from '../targets/submission/manifestFile.ts';
-import { OwnAdapter } from '../targets/submission/trust.ts';
 import { causeOfError } from './blame/blame.ts';
 import { waitForSpace } from '../runtime/process/diskSpace.ts';
 import { KeptBuilds } from './keptBuilds.ts';
 import { isMachineError } from './machineFailure.ts';
 import { rubricName } from './rubrics/identity.ts';
+import type { Withholding } from './rubrics/needs.ts';
 import { withoutCrashes } from './rubrics/requirements.ts';
-import { brokenItem, unimplementedItem, withheldItem } from './scoring/itemGrade.ts';
+import { brokenItem, unimplementedItem, withEarningsWithheld, withheldItem } from './scoring/itemGrade.ts';
 import type { GradableSubmission } from './submissions/assignRubrics.ts';
 import { studentMessage } from './submissions/prepare.ts';
 import { filesOf } from './submissions/replacedWork.ts';
@@ -58,11 +58,13 @@ export async function gradeSubmission(
   await waitForSpace(context.out, context.signal);
   builds.open({ rebuilds: context.journal.rerunFailed });
   const omissions = new Map<string, Omission>();
+  const unchecked = new Map<string, Withholding>();
 
   const planOf: ItemsContext['plan'] = (item, crashes) => {
     const plan = planOrSettle(submission, item, isolation, crashes);
     if ('status' in plan) return plan;
     if (plan.omission !== undefined) omissions.set(item.id, plan.omission);
+    if (plan.unchecked !== undefined) unchecked.set(item.id, plan.unchecked);
     mkdirSync(runs, { recursive: true });
     // The journal identifies a program by its content, so that results stay valid if the class folder is moved.
     const { studentOptions, language } = plan;
@@ -89,8 +91,12 @@ export async function gradeSubmission(
     };
   };
 
-  const items = await runItems(rubric, { ...context, name, runs, plan: planOf });
-  if (items === undefined) return undefined;
+  const marked = await runItems(rubric, { ...context, name, runs, plan: planOf });
+  if (marked === undefined) return undefined;
+  const items = rubric.items.map((item, at) => {
+    const { why, cause } = unchecked.get(item.id) ?? {};
+    return why === undefined ? marked[at]! : withEarningsWithheld(item, marked[at]!, why, cause);
+  });
   builds.close(items);
   const graded = items.filter(({ status }) => status !== 'blocked');
   const omitted = [...(submission.omitted ?? []), ...graded.flatMap(({ id }) => omissions.get(id) ?? [])];
@@ -142,7 +148,6 @@ export function planOrSettle(
       const { why, cause } = causeOfError(studentMessage(error, name, folder));
       return withheldItem(item, why, cause);
     }
-    if (error instanceof OwnAdapter) return withheldItem(item, phraseOfError(error), { kind: 'adapter' });
     if (!(error instanceof UsageError)) throw error;
     const mistake =
       error instanceof MissingManifest ? error.forModel(rulesFor(submission.rubric, item).model) : error;

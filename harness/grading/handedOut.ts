@@ -2,7 +2,8 @@
 import { mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
-import { textIn, type Cause, type Rubric } from '../contract/grading.ts';
+import type { Cause } from '../contract/cause.ts';
+import { textIn, type Rubric } from '../contract/grading.ts';
 import { localized, message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
 import { whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';

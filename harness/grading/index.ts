@@ -36,7 +36,7 @@ export { mergeGrades } from './merge.ts';
 export { loadRubric, rubricFolder, rubricNames } from './rubrics/select.ts';
 export { planSelfCheck, type SelfCheck } from './selfCheck.ts';
 export { draftName } from './submissions/description.ts';
-export { reservedFor } from './submissions/descriptionFields.ts';
+export { reservedForRubric } from './rubrics/fieldOwners.ts';
 export { whyNotWorking, withDrafting, type Drafting, type DraftingOptions } from './submissions/drafting.ts';
 export { namesIn } from './submissions/folders.ts';
 export { builtInUnitFolder, courseUnits, unitNames } from './units/index.ts';

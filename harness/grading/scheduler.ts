@@ -12,6 +12,7 @@ import { runJobs } from './jobs.ts';
 import type { SimFinding, SimTask, SimWorkers } from './simulation/tasks.ts';
 import type { PlannedTrial } from './trials/plan.ts';
 import type { Runners } from './trials/runners.ts';
+import { realRunsAtOnce } from './trials/searchTrial.ts';
 import { runTrial, type TrialContext } from './trials/runTrial.ts';
 
 /**
@@ -74,7 +75,8 @@ export class Scheduler implements Runners {
     const { clusters, cores } = demandOf(trial, context);
     const attempt = (): Promise<GradedTrial | undefined> => {
       const isShared = cores < coresPerCluster && this.inProgress > this.capacity.clusters;
-      const wasCrowded = (): boolean => isShared && (this.hasSimulated || clusters < 1);
+      const isSideBySide = trial.isSideBySide === true && cores === 0;
+      const wasCrowded = (): boolean => isSideBySide || (isShared && (this.hasSimulated || clusters < 1));
       return this.attempt(trial, { ...context, wasCrowded });
     };
     const { signal } = context;
@@ -88,10 +90,11 @@ export class Scheduler implements Runners {
 
 /** What a real run takes away from other real runs, and from simulations. */
 function demandOf(
-  { isLight }: PlannedTrial,
+  { isLight, isSideBySide }: PlannedTrial,
   { isRetry, program }: TrialContext,
 ): Pick<Capacity, 'clusters' | 'cores'> {
   if (isRetry === true) return { clusters: 1, cores: coresPerCluster };
+  if (isSideBySide === true) return { clusters: 1 / realRunsAtOnce, cores: 0 };
   if (isLight !== true) return { clusters: 1, cores: 1 };
   // Without namespaces, every further cluster is another that may want the same ports.
   return { clusters: program.network === 'netns' ? 0.5 : 1, cores: 0 };

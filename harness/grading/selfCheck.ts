@@ -175,9 +175,12 @@ async function measure(
   return measurement;
 }
 
-function notesOn({ item, withheld, unimplemented }: ItemPlan, language: Language): readonly Phrase[] {
+function notesOn(
+  { item, withheld, unimplemented, unchecked }: ItemPlan,
+  language: Language,
+): readonly Phrase[] {
   const title = textIn(item.title, language);
-  const why = withheld ?? unimplemented;
+  const why = withheld ?? unimplemented ?? unchecked?.why;
   if (why !== undefined) return [message('self-check.item-not-run', { title, why: textIn(why, language) })];
   return item.random === undefined ? [] : [message('self-check.random', { title })];
 }

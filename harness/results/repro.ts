@@ -102,10 +102,15 @@ export function reproLine(
     ...[...options].map((option) => `--set ${shellQuote(option)}`),
     flag('guarantee', config.guarantee),
     flag('bug', config.bug),
-    ...unlessDirected(flag('seed', config.seed)),
+    ...(isDrawnSearch(config) ? [flag('seed', config.seed)] : unlessDirected(flag('seed', config.seed))),
     ...(target.args.length === 0 ? [] : ['--', ...target.args.map(shellQuote)]),
   ];
   return ['npm run jepsen --', ...flags.filter((text) => text !== '')].join(' ');
+}
+
+/** Whether it is the run of a search that its seed has drawn. */
+function isDrawnSearch({ submission }: RunConfig): boolean {
+  return submission?.manifest.statement?.drawsRealRuns === true;
 }
 
 /** Whether a held fault or a longer schedule could prolong the run without `--time-limit`. */

@@ -1,8 +1,8 @@
 /** Groups the submissions that have withheld items by cause, and says what to do about each. */
 import { pendingItems } from '../../harness/contract/decisions.ts';
+import type { Cause } from '../../harness/contract/cause.ts';
 import {
   textIn,
-  type Cause,
   type SubmissionGrade,
   type Text,
   type WithheldGroup,
@@ -129,6 +129,24 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
     remedy: {
       en: 'Read the adapter. If you trust it, make it the "client" of a copy of the rubric, and grade this submission with that',
       es: 'Lee el adaptador. Si confías en él, ponlo como "client" en una copia de la rúbrica y califica con ella esta entrega',
+    },
+  },
+  grant: {
+    remedy: {
+      en: 'If your assignment allows that, put it in the rubric and grade again ("grade init" writes a built-in rubric to a file). Otherwise add a decision',
+      es: 'Si tu enunciado lo permite, ponlo en la rúbrica y vuelve a calificar («grade init» escribe una rúbrica integrada en un archivo). Si no, añade una decisión',
+    },
+  },
+  undeclared: {
+    remedy: {
+      en: 'If your assignment does not ask for it, remove that field from the rubric and grade again ("grade init" writes a built-in rubric to a file). Otherwise add a decision',
+      es: 'Si tu enunciado no lo pide, quita ese campo de la rúbrica y vuelve a calificar («grade init» escribe una rúbrica integrada en un archivo). Si no, añade una decisión',
+    },
+  },
+  search: {
+    remedy: {
+      en: 'Grade again with --jobs 1, or with a "run" that can be simulated: start the program itself, and compile it in "build". Otherwise add a decision',
+      es: 'Vuelve a calificar con --jobs 1, o con un "run" que se pueda simular: inicia el propio programa y compílalo en "build". Si no, añade una decisión',
     },
   },
   path: {

@@ -47,6 +47,7 @@ export const filesInDepth: ReadonlyMap<string, readonly string[]> = new Map(
 const withRealClusters = [
   'test/e2e/',
   'test/harness/bench/processes/',
+  'test/harness/grading/units/realSearch.test.ts',
   'test/harness/init/',
   'test/harness/results/evidence/registries.test.ts',
   'test/harness/runtime/',

@@ -1,5 +1,6 @@
 /** The reasons for withholding a grade that lie outside the submission, in words. */
-import { toolLabel, type Cause, type Text, type ToolVersion } from '../../contract/grading.ts';
+import type { Cause } from '../../contract/cause.ts';
+import { toolLabel, type Text, type ToolVersion } from '../../contract/grading.ts';
 import { inEveryLanguage, message, type Phrase } from '../../contract/messages/index.ts';
 import type { Declaration } from '../toolchain/declared.ts';
 import type { Feature } from '../toolchain/newerNames.ts';

@@ -2,6 +2,7 @@
 import { stringify } from 'yaml';
 import type { ProgramRules, Rubric, ToolVersion } from '../../contract/grading.ts';
 import { directedTestNamed, faultsIn } from '../../directed/index.ts';
+import { casRefusals } from '../rubrics/adapt.ts';
 import { manifestFiles, type Files } from '../rubrics/teacherFiles.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { isLeading, readme } from './readme.ts';
@@ -62,16 +63,18 @@ export function handoutFiles(spec: HandoutSpec): Files {
   const { rubric, model, template, language, tools = [], packages = [] } = spec;
   const { program, ending } = templates[template];
   const published = publicPart(rubric);
-  const { options = {}, ...rules }: ProgramRules = rulesFor(rubric, {});
+  const { options = {}, proxy, state, ...rules }: ProgramRules = rulesFor(rubric, {});
   const manifest = {
     name: 'my-node',
     model,
     ...(model === 'quorum' && { api: 'key-value' }),
     run: [program, `node.${ending}`, '--id', '{id}', '--port', '{port}', '--peers', '{peerPorts}'],
-    ...(statesRefusals(spec) && { api: { operations: { cas: { refusals: { unmet: { status: 409 } } } } } }),
+    ...(statesRefusals(spec) && { api: casRefusals }),
     ...(starterOf(spec) && { state: '/state' }),
     ...(skewsClocks(published) && { survivesClockSkew: true }),
     ...rules,
+    ...(proxy && { proxy: { run: [program, `proxy.${ending}`, '{port}', '{peerPorts}'], ...proxy } }),
+    ...(state && { state: typeof state === 'string' ? state : { path: '/state', ...state } }),
     ...(Object.keys(options).length > 0 && { options }),
   };
   return {

@@ -120,7 +120,7 @@ function filesFor(
   return { [starter.name]: withCommentsIn(text, spec.language), ...handoutFiles(spec) };
 }
 
-/** The hand-out asks a Raft for its state from one moment, so its rubric can require that. */
+/** The hand-out tells a Raft where to show its state, so a program that hides it is at fault. */
 function assignmentFor(model: string): Rubric {
   const { items, ...rubric } = loadRubric(model);
   return { ...rubric, ...(model === 'raft' && { state: { path: '/state', atomic: true } }), items };

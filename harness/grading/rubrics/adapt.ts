@@ -7,8 +7,8 @@ import type { OptionValues } from '../../contract/system.ts';
 import { defaultOptions } from '../../contract/options.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import type { Omission, Rubric, RubricItem, Text } from '../../contract/grading.ts';
-import type { Manifest } from '../../contract/submission.ts';
+import type { Omission, ProgramRules, Rubric, RubricItem, Text } from '../../contract/grading.ts';
+import type { ApiOverrides, Manifest } from '../../contract/submission.ts';
 import { mismatches, testsFor, type ProgramTraits } from '../../directed/applicable.ts';
 import { sizedFor } from '../../targets/modelOptions.ts';
 import { adapterProfile } from '../../targets/submission/adapter.ts';
@@ -80,6 +80,15 @@ export function declaredProgram(
 /** Optional features that some built-in rubric items test. */
 const features: OptionValues = { readRepair: 'sync', failover: 'highest-log' };
 
+/** As the hand-out says: a cas gets 409 only if the key held another value. */
+export const casRefusals: ApiOverrides = { operations: { cas: { refusals: { unmet: { status: 409 } } } } };
+
+/** By model: what its assignment demands beyond the model's claim. */
+const demands: Readonly<Record<string, ProgramRules>> = {
+  'leader-follower': { api: casRefusals },
+  raft: { api: casRefusals, state: { atomic: true } },
+};
+
 /**
  * Keeps every item, but only the tests that apply to a three-node cluster serving the hand-out's routes, with any of
  * the model's data types.
@@ -109,5 +118,6 @@ export function standardAssignment(rubric: Rubric): Rubric {
       ...rest,
     };
   });
-  return { ...rubric, items };
+  const { items: _, ...heading } = rubric;
+  return { ...heading, ...demands[model], items };
 }

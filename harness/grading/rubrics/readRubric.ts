@@ -2,7 +2,7 @@
 import { isNode, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { models } from '../../../nodes/index.ts';
 import { closest } from '../../base/closest.ts';
-import type { Json } from '../../base/json.ts';
+import { isObject, type Json } from '../../base/json.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import { inEnglish, joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
@@ -10,9 +10,9 @@ import { schemaMessages } from '../../contract/schemas/validate.ts';
 import { manifestSchemaProblems, manifestProblems } from '../../targets/submission/manifest.ts';
 import { programsOf } from '../trials/plan.ts';
 import { hasOnlyFunctions, isFunction } from './functions.ts';
-import { noModelName } from '../../contract/submission.ts';
+import { noModelName, type Manifest } from '../../contract/submission.ts';
 import { promiseProblems } from './promiseProblems.ts';
-import { descriptionProblems } from '../submissions/descriptionFields.ts';
+import { descriptionProblems } from './fieldOwners.ts';
 
 /** The names that a rubric may use. */
 export interface KnownNames {
@@ -150,7 +150,13 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
 
 /** Rules without `run` only override a submission.json, so they cannot be fully validated on their own. */
 function ruleProblems(rules: ProgramRules, items: readonly RubricItem[]): readonly Problem[] {
-  const manifest = { name: 'x', model: noModelName, run: ['x'], ...rules };
+  const { proxy, state } = rules;
+  // Without `run`, the student says how the proxy starts, and where the state is.
+  const ofStudent = rules.run === undefined && {
+    ...(isObject(proxy) && { proxy: { run: ['x'], ...proxy } }),
+    ...(isObject(state) && { state: { path: '/', ...state } }),
+  };
+  const manifest = { name: 'x', model: noModelName, run: ['x'], ...rules, ...ofStudent } as Manifest;
   const schemaErrors = manifestSchemaProblems(manifest as unknown as Json);
   if (schemaErrors.length > 0 || rules.run === undefined) return schemaErrors;
   if (rules.model === undefined)

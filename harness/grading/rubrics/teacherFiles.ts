@@ -10,7 +10,6 @@ import type { Adapter } from '../../contract/adapter.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import type { ProgramRules, Rubric } from '../../contract/grading.ts';
-import type { Manifest } from '../../contract/submission.ts';
 import { loadAdapter } from '../../targets/submission/adapter.ts';
 import { layOver, under, type FileCopies } from '../../targets/submission/overlay.ts';
 import { programsOf } from '../trials/plan.ts';
@@ -41,7 +40,7 @@ export function manifestFileName(program: string | undefined): string {
 /** A manifest for each program whose `run` the rubric supplies. `locate` gives the path of an adapter. */
 export function manifestFiles(rubric: Rubric, locate = (client: string): string => client): Files {
   const textOf = ({ client, ...rules }: ProgramRules): string => {
-    const manifest: Partial<Manifest> = {
+    const manifest = {
       name: 'submission',
       ...rules,
       ...(client !== undefined && { client: locate(client) }),

@@ -4,7 +4,7 @@
  * prerequisite. A program can disturb a trial itself, so no such points may count. What it has lost stays lost.
  */
 import type { GradedTrial, ItemGrade } from '../../contract/grading.ts';
-import { withheldItem } from './itemGrade.ts';
+import { withEarningsWithheld } from './itemGrade.ts';
 import type { Paper, TrialRecord } from './paper.ts';
 
 export function isVoid({ outcome, cause }: GradedTrial): boolean {
@@ -27,8 +27,6 @@ export function withheldAfterVoidTrials(
   return rubric.items.map((item, at) => {
     const grade = grades[at]!;
     const first = trials.find(({ program }) => program === item.program)?.trial;
-    if (first === undefined || (grade.points === 0 && grade.status !== 'passed')) return grade;
-    // Its hints are about mistakes that nothing has shown.
-    return { ...grade, ...withheldItem(item, first.why!, first.cause), trials: grade.trials, hints: [] };
+    return first === undefined ? grade : withEarningsWithheld(item, grade, first.why!, first.cause);
   });
 }

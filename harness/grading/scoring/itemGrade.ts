@@ -3,10 +3,10 @@
  * the points until it is resolved. A test whose situation did not arise is set aside, unless that leaves the item without
  * evidence. The same trials always give the same points.
  */
+import type { Cause } from '../../contract/cause.ts';
 import {
   decidingTrial,
   textIn,
-  type Cause,
   type Doubt,
   type GradedTrial,
   type ItemGrade,
@@ -101,6 +101,18 @@ export function withheldItem(item: RubricItem, why: Text | Message, cause?: Caus
     ...(cause && { cause }),
     trials: [],
   });
+}
+
+/** For an item that a missing trial might still cost. What it has lost stays lost. */
+export function withEarningsWithheld(
+  item: RubricItem,
+  grade: ItemGrade,
+  why: Text,
+  cause?: Cause,
+): ItemGrade {
+  if (grade.points === 0 && grade.status !== 'passed') return grade;
+  // Its hints are about mistakes that nothing has shown.
+  return { ...grade, ...withheldItem(item, why, cause), trials: grade.trials, hints: [] };
 }
 
 /** An item that has failed, but keeps some points. `explanation` is added to its reason. */

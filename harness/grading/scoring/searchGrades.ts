@@ -1,10 +1,11 @@
 /**
  * Puts the results of a program's finished searches into its grades. The broken promise with the highest price costs its item that
- * price (prices.ts). If a node's crash might cost more, but is in doubt, the item at stake is withheld. All others keep their points.
+ * price (prices.ts). If a node's crash might cost more, but is in doubt, the item at stake is withheld. So is each item with a
+ * promise that might cost more, and whose search could not be completed. All others keep their points.
  */
 import type { Doubt, GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import { searchName } from '../../contract/statement.ts';
-import { doubtIn, gradeOfItem, withheldItem, withPointsLeft } from './itemGrade.ts';
+import { doubtIn, gradeOfItem, withEarningsWithheld, withheldItem, withPointsLeft } from './itemGrade.ts';
 import type { Paper } from './paper.ts';
 import {
   costsMore,
@@ -29,10 +30,24 @@ export function afterSearches(grades: Grades, promises: readonly PricedPromise[]
     const own = promises.filter((each) => each.item === item.id);
     if (own.length === 0) continue;
     const deciding = [crashed, charged].find((each) => each?.item === item.id);
-    if (deciding === undefined) searched.set(item, withEvidence(before, own));
-    else searched.set(item, withLoss(item, before, deciding, own, doubtAbout(deciding, grades, rubric)));
+    const grade =
+      deciding === undefined
+        ? withEvidence(before, own)
+        : withLoss(item, before, deciding, own, doubtAbout(deciding, grades, rubric));
+    const unchecked = own.find(
+      (each) => each.price > 0 && costsMore(each, charged) && isUnchecked(each),
+    )?.trial;
+    searched.set(
+      item,
+      unchecked ? withEarningsWithheld(item, grade, unchecked.why!, unchecked.cause) : grade,
+    );
   }
   return searched;
+}
+
+/** Whether the promise's search ended without a result. One in which a node crashed has played its runs, and found that. */
+function isUnchecked({ trial }: PricedPromise): boolean {
+  return trial?.outcome === 'undecided' && trial.crashOutput === undefined;
 }
 
 /** A reason not to charge the promise, from its search or from any other failure of the program. */

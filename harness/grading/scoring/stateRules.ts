@@ -26,11 +26,8 @@ export function stateFault(
   trials: readonly GradedTrial[],
 ): Pick<ItemGrade, 'status' | 'points' | 'why'> | undefined {
   const { state, model } = rulesFor(rubric, item);
-  if (state === undefined) return undefined;
+  if (state === undefined || !dependsOnState(rubric, item)) return undefined;
   const isRaft = implementsRaft(baseModelNamed(model ?? noModelName));
-  const isAboutInvariants =
-    isRaft && item.tests?.some((name) => directedTestNamed(name)?.invariants !== undefined) === true;
-  if (!isAboutInvariants && hasOwnerOfInvariants(item, rubric)) return undefined;
   // A rubric names `applied` for a Raft whose log and vote cannot be seen.
   const ofRaft = typeof state === 'object' && state.applied !== undefined ? [roleAndTerm] : allFields;
   const why = missingState(trials, typeof state === 'string' ? state : state.path, isRaft ? ofRaft : []);
@@ -38,6 +35,14 @@ export function stateFault(
   return trials.every(mayBeTooShort)
     ? { status: 'withheld', points: 0, why: tooShort }
     : { status: 'failed', points: 0, why };
+}
+
+/** Whether a broken invariant could cost the item. */
+export function dependsOnState(rubric: Rubric, item: RubricItem): boolean {
+  const isRaft = implementsRaft(baseModelNamed(rulesFor(rubric, item).model ?? noModelName));
+  const isAboutInvariants =
+    isRaft && item.tests?.some((name) => directedTestNamed(name)?.invariants !== undefined) === true;
+  return isAboutInvariants || !hasOwnerOfInvariants(item, rubric);
 }
 
 const tooShort: Text = {
@@ -58,7 +63,7 @@ function missingState(
   path: string | undefined,
   neededFields: readonly FieldGroup[],
 ): Text | undefined {
-  const route = path === undefined ? 'state()' : `GET ${path}`;
+  const route = path === undefined ? '"state"' : `GET ${path}`;
   if (trials.every(({ invariants }) => invariants === undefined))
     return {
       en: `this item needs the nodes' state, but ${route} returned no JSON object`,

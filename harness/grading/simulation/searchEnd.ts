@@ -1,4 +1,5 @@
 /** Says when the runs of a search have decided it. */
+import type { Cause } from '../../contract/cause.ts';
 import { message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
 import { totalsOf, verdictOfRuns } from '../../results/manyRuns.ts';
 import { searchCallsPerRun, stormsMax } from './cost.ts';
@@ -15,7 +16,8 @@ export type SearchEnd =
   | { readonly kind: 'broken' }
   /** A node crashed or hung in the run with this index, and no run broke a promise. */
   | { readonly kind: 'crashed'; readonly at: number }
-  | { readonly kind: 'cut-short'; readonly why: Phrase };
+  /** With a `cause`, real processes would do no better. */
+  | { readonly kind: 'cut-short'; readonly why: Phrase; readonly cause?: Cause };
 
 /**
  * `findings` are those of the first of `planned` runs. Undefined if the next run is needed. After a crash that breaks no
@@ -35,7 +37,7 @@ function endWithoutBreach(findings: readonly SearchFinding[], planned: number): 
   const isSpent = findings.reduce((sum, { calls }) => sum + calls, 0) > limit;
   const hasMore = findings.length < planned;
   if (hasMore && !isSpent && storms.length < stormsMax) return undefined;
-  if (storms[0] !== undefined) return { kind: 'cut-short', why: storms[0] };
+  if (storms[0] !== undefined) return { kind: 'cut-short', why: storms[0], cause: { kind: 'storm' } };
   if (hasMore) return { kind: 'cut-short', why: message('promise.too-costly', { limit }) };
   const { valid, gaps } = verdictOfRuns(totalsOf(findings.map(({ trial }) => trial)));
   if (valid === true) return { kind: 'held' };

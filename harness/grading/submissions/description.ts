@@ -17,8 +17,8 @@ import { isUnfinished, loadAdapter } from '../../targets/submission/adapter.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
 import { readOverlay, type FileCopies } from '../../targets/submission/overlay.ts';
 import { adapterFile } from '../../targets/submission/trust.ts';
+import { reservedForRubric } from '../rubrics/fieldOwners.ts';
 import { filesImportedBy } from '../rubrics/imports.ts';
-import { reservedFor } from './descriptionFields.ts';
 
 /** The manifest of a description that has not passed a trial. Nobody is graded by it. */
 export const draftName = 'draft.json';
@@ -59,7 +59,7 @@ export async function readDescription(
 }
 
 function requireNoDemands(manifest: Manifest, rubric: Rubric): void {
-  const fields = reservedFor('rubric', manifest).join(', ');
+  const fields = reservedForRubric(manifest).join(', ');
   if (fields !== '') throw new UsageError(message('description.demands', { fields }));
   const { nodes = nodesMinDefault } = manifest;
   if (rubric.nodes === undefined && nodes < nodesMinDefault)

@@ -14,7 +14,8 @@ import { packagesAbove } from '../../runtime/sandbox/toolFolders.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { surveyClass } from '../grade.ts';
 import { conflictWith } from '../rubrics/fit.ts';
-import { requiredFields } from '../rubrics/requirements.ts';
+import { gradedManifest } from '../rubrics/gradedManifest.ts';
+import { changedFields } from '../trials/programOptions.ts';
 import { loadRubric } from '../rubrics/select.ts';
 import { secretsDuringGrading } from '../solution.ts';
 import { rulesFor } from '../trials/plan.ts';
@@ -97,8 +98,8 @@ export async function whyNotWorking(
   const test = rubric.model === 'crdt' ? 'count-and-read' : 'write-and-read';
   const rules = rulesFor(rubric, {});
   const item = { id: test, title: test, points: 1 };
-  const fields = { ...requiredFields(manifest, rules, item), ...rules };
-  const conflict = conflictWith({ ...manifest, ...fields }, rules.nodes, item);
+  const graded = gradedManifest(manifest, rules, item, true);
+  const conflict = conflictWith(graded, rules.nodes, item);
   if (conflict !== undefined) return textIn(conflict, language);
   // Not beside the adapter, since a run holds copies of the program.
   const out = mkdtempSync(join(tmpdir(), 'ordeal-init-'));
@@ -106,7 +107,7 @@ export async function whyNotWorking(
     {
       submission: program,
       manifest: manifestFile,
-      rules: JSON.stringify(fields),
+      rules: JSON.stringify(changedFields(graded, manifest)),
       test,
       network: 'netns',
       sandbox: true,

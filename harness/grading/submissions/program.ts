@@ -71,6 +71,15 @@ export function programOf(
   return readSubmission(folder, models, manifestFile, hasOnlyFunctions(item) ? { model: noModelName } : {});
 }
 
+/** Whether the program's manifest is the teacher's: a description, the rubric's own fields, or a file of the overlay. */
+export function hasTeachersManifest(
+  { rubric, teacher, description }: GradedProgram,
+  item: RubricItem,
+): boolean {
+  if (description !== undefined || rulesFor(rubric, item).run !== undefined) return true;
+  return overlayFor(teacher?.overlay ?? noFiles, rubric, item.program).has(manifestName);
+}
+
 /**
  * The folder of the submission's only program, or of one of the rubric's `programs`. If that has no code, the folder in
  * which it was expected. Throws SeveralPrograms, or UsageError if there is no such folder.

@@ -13,6 +13,7 @@ import { message } from '../../contract/messages/index.ts';
 import { FailedProgram } from '../blame/failedProgram.ts';
 import type { GradableSubmission } from '../submissions/assignRubrics.ts';
 import { programOf } from '../submissions/program.ts';
+import { gradedManifest } from '../rubrics/gradedManifest.ts';
 import { programsOf } from '../trials/plan.ts';
 import { identify, installed } from './identify.ts';
 import {
@@ -76,7 +77,7 @@ export class Toolchain {
       const item = rubric.items.find(({ program }) => program === name)!;
       const found = orElse(() => programOf(submission, item), undefined);
       if (found === undefined) continue;
-      const program = new FailedProgram(found.folder, { ...found.manifest, ...rules });
+      const program = new FailedProgram(found.folder, gradedManifest(found.manifest, rules, item, true));
       const unreachable =
         teacher && unreachablePaths(rules, found.folder, { source: teacher.source, machine });
       programs.set(name, { program, tools: this.toolsFor(program), unreachable });

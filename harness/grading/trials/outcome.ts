@@ -3,7 +3,8 @@ import { leftBehindReason, stallReason } from '../../../reports/grade/stall.ts';
 import { expectations, expectedIn } from '../../checkers/expectations.ts';
 import { brokenPromiseKind } from '../../checkers/promises/record.ts';
 import { describeDisturbances, type Disturbance } from '../../contract/disturbance.ts';
-import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
+import type { Cause } from '../../contract/cause.ts';
+import type { GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
 import { isAssumed, stallKind, type Gap, type Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
@@ -183,7 +184,7 @@ function withUnavailability(finding: TrialFinding, { options }: Trial, results: 
 
 function classify(trial: Trial, results: Results, observed: Observations): TrialFinding {
   const disturbed = { outcome: 'disturbed', ...overloaded } as const;
-  const isLate = hasOnlyMissedDeadlines(results);
+  const isLate = hasOnlyMissedDeadlines(results, trial);
   const standing = standingOf(results);
   const why = whyOf(results);
   if (standing === 'violated')
@@ -251,15 +252,18 @@ function textOf(gap: Gap): Text {
 }
 
 /** Whether the run failed, and only in ways that an overloaded machine can cause. */
-function hasOnlyMissedDeadlines(results: Results): boolean {
+function hasOnlyMissedDeadlines(results: Results, { hasFaults }: Trial): boolean {
   const { problem, internalFailure } = results;
   if (problem !== undefined) return problem.kind === 'start' || problem.kind === 'no-answer';
   if (internalFailure !== undefined) return false;
   const kinds = decidingVerdicts(results)
     .filter(([, { valid }]) => valid === false)
     .flatMap(([, { anomalies }]) => anomalies.map(({ kind }) => kind));
-  // On real processes, a directed test breaks a promise only by a step that has missed its deadline.
+  // On real processes, a directed test breaks a promise only by a step that has missed its deadline. A search with faults has
+  // deadlines too.
   const timed =
-    expectations.name in results.checkers ? [...timingAnomalies, brokenPromiseKind] : timingAnomalies;
+    expectations.name in results.checkers || hasFaults
+      ? [...timingAnomalies, brokenPromiseKind]
+      : timingAnomalies;
   return kinds.length > 0 && kinds.every((kind) => timed.includes(kind));
 }

@@ -22,6 +22,8 @@ export interface PlannedTrial {
   readonly needsBoth?: true;
   /** Its real run mostly waits, so simulations may use all cores meanwhile. */
   readonly isLight?: true;
+  /** It is one of the real runs of a search, which wait side by side. */
+  readonly isSideBySide?: true;
   /** A real run has served nothing, and its result stands if the simulation is too costly. */
   readonly isSecondOpinion?: true;
   /** For a search: a compiled program also gets a real run. */
@@ -134,7 +136,7 @@ export function trialsOf(rubric: Rubric, item: RubricItem, own: RubricItem = ite
   return [...directed, ...randomTrials(rubric, item, own, common)];
 }
 
-function runtimesOf(choice: RuntimeChoice, preferred: Runtime): readonly Runtime[] {
+export function runtimesOf(choice: RuntimeChoice, preferred: Runtime): readonly Runtime[] {
   if (choice !== 'auto') return [choice];
   return preferred === 'sim' ? ['sim', 'process'] : ['process', 'sim'];
 }

@@ -1,25 +1,35 @@
 /**
  * Plans one rubric item for one submission: how its program is run, and which of the item's trials apply.
  *
- * A rubric that Ordeal chose has been fitted to the program already. A teacher's rubric is the same for everybody, so its settings
- * replace the program's own, and the program may turn out to lack what an item tests.
+ * A rubric that Ordeal chose has been fitted to the program already. A teacher's rubric is the same for everybody, so the manifest
+ * is built from it, and the program may turn out to need what it does not grant, or to lack what an item tests.
  */
 import { resolve } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import { textIn, type Cause, type Omission, type RubricItem, type Text } from '../../contract/grading.ts';
+import type { Cause } from '../../contract/cause.ts';
+import {
+  textIn,
+  type Omission,
+  type ProgramRules,
+  type RubricItem,
+  type Text,
+} from '../../contract/grading.ts';
 import { inEveryLanguage, message } from '../../contract/messages/index.ts';
-import { claimsClockSkew, type Manifest } from '../../contract/submission.ts';
+import { claimsClockSkew, type Manifest, type Submission } from '../../contract/submission.ts';
 import type { ProgramTraits } from '../../directed/applicable.ts';
-import { requireGradable } from '../../targets/submission/trust.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { conflictWith } from '../rubrics/fit.ts';
-import { requiredFields, requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
+import { gradedManifest } from '../rubrics/gradedManifest.ts';
+import { layoutNeeded, unmetNeed, withholdingFor, type Withholding } from '../rubrics/needs.ts';
+import { requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
+import { uncheckedIn } from '../rubrics/unchecked.ts';
 import { simulatedLanguage, type SimulatedLanguage } from '../simulation/language.ts';
 import { missingTools } from '../submissions/missingPackages.ts';
-import { programOf, type GradedProgram } from '../submissions/program.ts';
+import { hasTeachersManifest, programOf, type GradedProgram } from '../submissions/program.ts';
 import { rulesFor } from './plan.ts';
 import { programOptions, type ProgramOptions } from './programOptions.ts';
+import { proxyOfUnitTests } from './testStatement.ts';
 
 export interface ItemPlan extends ProgramOptions {
   /** The item, reduced to the trials that apply. */
@@ -30,6 +40,8 @@ export interface ItemPlan extends ProgramOptions {
   readonly withheld?: Text;
   /** What the teacher has to supply if the item is `withheld`. */
   readonly cause?: Cause;
+  /** The program cannot take one of the item's checks, so any points that its trials earn are withheld. */
+  readonly unchecked?: Withholding;
   /** Why the program cannot earn the item. */
   readonly unimplemented?: Text;
   /** Undefined if the simulator cannot run the program. */
@@ -48,64 +60,73 @@ export function planItem(
 ): ItemPlan {
   const item = crashes ? given : withoutCrashes(given);
   const submission = programOf(graded, item);
-  const overrides = overridesFor(graded, item, submission.manifest, crashes);
-  requireGradable({ ...submission, rules: overrides });
-  const manifest = { ...submission.manifest, ...overrides };
+  const { manifest: own } = submission;
+  const { rubric, teacher, description } = graded;
+  const isTeachers = hasTeachersManifest(graded, item);
+  const rules = rulesUnder(graded, item, crashes);
+  const manifest =
+    teacher === undefined ? claimedManifest(own, crashes) : gradedManifest(own, rules, item, isTeachers);
   const plan: ItemPlan = {
     item,
     language: simulatedLanguage(manifest.run),
-    ...programOptions(graded, item, submission, overrides, network),
+    ...programOptions(graded, item, submission, manifest, network),
     ...withheldForTool(manifest),
   };
-  if (graded.teacher === undefined) return plan;
+  const need = ownAdapterIn(submission, rules) ?? (isTeachers ? undefined : needOf(own, teacher && rules));
+  if (need !== undefined) return { ...plan, withheld: need.why, cause: need.cause };
+  if (teacher === undefined) return plan;
 
-  const program = programUnderRubric(graded, item, submission.manifest, overrides, network);
+  const adapter = description?.adapter ?? teacher.adapters.get(rulesFor(rubric, item).client ?? '');
+  // The trials of an invalid manifest report what is wrong with it.
+  const program = orElse(() => declaredProgram(manifest, network, adapter), undefined);
   const fitted = program === undefined ? plan : withApplicableTrials(plan, program, graded);
   if (fitted.withheld !== undefined || fitted.unimplemented !== undefined) return fitted;
-  const conflict = conflictWith(manifest, rulesFor(graded.rubric, item).nodes, fitted.item);
-  return conflict === undefined ? fitted : { ...fitted, withheld: conflict };
+  const conflict = conflictWith(manifest, rules.nodes, fitted.item);
+  if (conflict !== undefined) return { ...fitted, withheld: conflict };
+  if (program === undefined || isTeachers) return fitted;
+
+  const { name, model, run, proxy } = manifest;
+  const plain = gradedManifest({ name, model, run, ...(proxy && { proxy }) }, rules, item);
+  const standard = declaredProgram(plain, network, adapter);
+  const unchecked = uncheckedIn({ rubric, item, rules, manifest, program, standard });
+  return unchecked === undefined ? fitted : { ...fitted, unchecked };
 }
 
-/** The fields of the program's manifest that the rubric replaces for this item. */
-function overridesFor(
-  { rubric, teacher }: GradedProgram,
-  item: RubricItem,
-  declared: Manifest,
-  crashes: boolean,
-): Partial<Manifest> {
-  const durability = crashes ? {} : { durable: false };
-  // A student's own claim must not add faults. A rubric may make it for everyone.
-  const unclaimed = {
-    ...(declared.survivesPowerLoss === true && { survivesPowerLoss: false }),
-    ...(claimsClockSkew(declared) && { survivesClockSkew: false }),
+/** The rubric's rules as they apply to this item. */
+function rulesUnder({ rubric, teacher }: GradedProgram, item: RubricItem, crashes: boolean): ProgramRules {
+  const rules = rulesFor(rubric, item);
+  const proxy = rules.proxy ?? proxyOfUnitTests(rubric, item.program);
+  return {
+    ...rules,
+    ...(proxy && { proxy }),
+    ...(teacher && rules.client !== undefined && { client: resolve(teacher.source, rules.client) }),
+    ...(!crashes && { durable: false }),
+    options: { ...rules.options, ...item.options },
   };
-  if (teacher === undefined) return { ...unclaimed, ...durability };
-  const { client, ...rules } = rulesFor(rubric, item);
-  const adapter = client === undefined ? {} : { client: resolve(teacher.source, client) };
-  const options = { ...rules.options, ...item.options };
-  const skew = claimsClockSkew({ ...rules, options }) && { survivesClockSkew: true };
-  return requiredFields(
-    declared,
-    { ...unclaimed, ...skew, ...rules, ...adapter, ...durability, options },
-    item,
-  );
 }
 
-/** What the program offers and claims under the rubric's settings. Undefined if those are invalid, which its trials will report. */
-function programUnderRubric(
-  { rubric, teacher, description }: GradedProgram,
-  item: RubricItem,
-  declared: Manifest,
-  overrides: Partial<Manifest>,
-  network: NetworkKind,
-): ProgramTraits | undefined {
-  const { client, ...rules } = rulesFor(rubric, item);
-  const options = { ...overrides.options, ...rules.options, ...item.options };
-  const adapter = description?.adapter ?? teacher?.adapters.get(client ?? '');
-  return orElse(
-    () => declaredProgram({ ...declared, ...rules, ...overrides, options }, network, adapter),
-    undefined,
-  );
+/** For a rubric that was fitted to the program's claims. Those must not add faults, though. */
+function claimedManifest(own: Manifest, crashes: boolean): Manifest {
+  return {
+    ...own,
+    ...(own.survivesPowerLoss === true && { survivesPowerLoss: false }),
+    ...(claimsClockSkew(own) && { survivesClockSkew: false }),
+    ...(!crashes && { durable: false }),
+  };
+}
+
+/** An adapter runs inside the grader, so none is loaded from a submission's folder. */
+function ownAdapterIn({ manifest, manifestFile }: Submission, rules: ProgramRules): Withholding | undefined {
+  const { client } = manifest;
+  if (client === undefined || (manifestFile ?? rules.client) !== undefined) return undefined;
+  return { why: inEveryLanguage(message('grading-refuses-adapter', { client })), cause: { kind: 'adapter' } };
+}
+
+/** `rules` are undefined for a rubric that was fitted to the program. */
+function needOf(own: Manifest, rules: ProgramRules | undefined): Withholding | undefined {
+  if (rules !== undefined) return unmetNeed(own, rules);
+  const grant = layoutNeeded(own, {});
+  return Object.keys(grant).length > 0 ? withholdingFor('rubric.not-granted', grant) : undefined;
 }
 
 /** Leaves out the trials that the program cannot take. If that leaves none, the plan says why. */

@@ -22,18 +22,20 @@ export interface ProgramOptions {
   readonly studentOptions: TrialOptions;
 }
 
-/** `overrides` are the fields that replace those of the submission's manifest. */
+/** `wanted` is the manifest by which the submission is graded. */
 export function programOptions(
   graded: GradedProgram,
   item: RubricItem,
   submission: Submission,
-  overrides: Partial<Manifest>,
+  wanted: Manifest,
   network: NetworkKind,
 ): ProgramOptions {
   const { rubric, teacher, description } = graded;
   const { folder, manifest, manifestFile } = submission;
-  const rules = {
-    ...changedFields(overrides, manifest),
+  const { random } = manifest;
+  const rules: Readonly<Record<string, unknown>> = {
+    // Directed tests ignore `random`, so their commands need not remove it.
+    ...changedFields({ ...(random && item.random === undefined && { random }), ...wanted }, manifest),
     ...(hasOwnOverlay(submission) && { overlay: null }),
   };
   const testFolder = item.tests?.some(isFunction) === true ? teacher?.source : undefined;
@@ -46,10 +48,10 @@ export function programOptions(
 
   // The hand-out has the teacher's adapter under the relative path that the rubric gives.
   const studentRules =
-    rules.client === undefined ? rules : { ...rules, client: rulesFor(rubric, item).client };
+    rules['client'] === undefined ? rules : { ...rules, client: rulesFor(rubric, item).client };
   const manifestFolder = teacher !== undefined && description !== undefined ? descriptionCopyName : '.';
   // Without namespaces, the links between hard-coded ports cannot be cut.
-  const needsNamespaces = network === 'netns' && (overrides.ports ?? manifest.ports) !== undefined;
+  const needsNamespaces = network === 'netns' && wanted.ports !== undefined;
   const studentOptions = {
     submission: studentPath(graded.folder, folder, item.program),
     ...(manifestFile !== undefined && { manifest: join(manifestFolder, basename(manifestFile)) }),
@@ -59,11 +61,17 @@ export function programOptions(
   return { program, studentOptions };
 }
 
-/** The fields that differ from the declared manifest. Keeps reproduction commands short. */
-function changedFields(fields: Partial<Manifest>, declared: Manifest): Partial<Manifest> {
-  const current: Readonly<Record<string, unknown>> = { durable: true, ...declared };
+/** The value of `--rules` that turns the declared manifest into the wanted one. A field to remove is null. */
+export function changedFields(wanted: Manifest, declared: Manifest): Readonly<Record<string, unknown>> {
+  const withDefaults = (manifest: Manifest): Readonly<Record<string, unknown>> => ({
+    durable: true,
+    ...manifest,
+  });
+  const [before, after] = [withDefaults(declared), withDefaults(wanted)];
   return Object.fromEntries(
-    Object.entries(fields).filter(([name, value]) => !isDeepStrictEqual(value, current[name])),
+    Object.keys({ ...after, ...before })
+      .filter((name) => !isDeepStrictEqual(after[name], before[name]))
+      .map((name) => [name, after[name] ?? null]),
   );
 }
 

@@ -1,4 +1,4 @@
-/** The real runs of one submission. They take turns, because they may need the same ports, and each is made only once. */
+/** The real runs of one submission. They take turns, because they may need the same ports or build, and each is made only once. */
 import type { GradedTrial } from '../../contract/grading.ts';
 
 /** Undefined if interrupted. */
@@ -9,15 +9,18 @@ export class RealRuns {
   readonly obstacles = new Map<string | undefined, GradedTrial>();
   private readonly byKey = new Map<string, Run>();
   private readonly unneeded = new AbortController();
+  /** They resolve when all runs so far have ended, and all up to the last one that ran alone. */
   private last: Promise<unknown> = Promise.resolve();
+  private lastAlone = this.last;
 
-  /** The signal aborts a run that was started early and turned out not to be needed. */
-  run(key: string, start: (signal: AbortSignal) => Run): Run {
+  /** The signal aborts a run that was started early and turned out not to be needed. Runs that are side by side do not wait for each other. */
+  run(key: string, start: (signal: AbortSignal) => Run, isSideBySide = false): Run {
     const known = this.byKey.get(key);
     if (known !== undefined) return known;
-    const run = this.last.then(() => start(this.unneeded.signal));
+    const run = (isSideBySide ? this.lastAlone : this.last).then(() => start(this.unneeded.signal));
     this.byKey.set(key, run);
-    this.last = run.catch(() => undefined);
+    this.last = Promise.allSettled([this.last, run]);
+    if (!isSideBySide) this.lastAlone = this.last;
     return run;
   }
 

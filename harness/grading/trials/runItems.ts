@@ -16,6 +16,7 @@ import { atPace, paceFrom, paceTrialOf } from './pacing.ts';
 import { needsPace, startTests, type PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
 import { awaitsSimulation, isStored, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
+import { runSearch } from './runSearch.ts';
 import { disturbedFinding } from './outcome.ts';
 import { isFunction } from '../rubrics/functions.ts';
 import { promisingItems, searchTrialOf, statementFor, withStatement } from './searchTrial.ts';
@@ -166,7 +167,7 @@ class ItemsRun {
       return { ...id, runs: [inPlaceOf(name, unmeasured)] };
     const { trial, context } = this.jobOf(needed);
     if (!trial.runtimes.some((runtime) => isStored(trial, runtime, context))) this.ran.push(needed);
-    const runs = await runPlanned(trial, context);
+    const runs = await (name === searchName ? runSearch : runPlanned)(trial, context);
     if (runs === undefined) return undefined;
     if (isMeasurement) await this.takePace(needed, runs.at(-1)!);
     return this.context.signal?.aborted === true ? undefined : { ...id, runs };
@@ -310,7 +311,7 @@ function searchJob(rubric: Rubric, { items, promises, seedToShrink }: Search, co
     trial:
       seedToShrink === undefined
         ? { ...trial, skipsShrinking: true }
-        : { ...simulated, seeds: { first: seedToShrink, count: 1 } },
+        : { ...simulated, runtimes: ['sim'], seeds: { first: seedToShrink, count: 1 } },
     context: judgedBy(statement, context, seedToShrink),
   };
 }

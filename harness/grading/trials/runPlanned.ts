@@ -1,7 +1,6 @@
 /** Runs one planned trial in the runtime that suits it, unless its result is in the journal. */
 import { codeIdentity } from '../../build/identity.ts';
 import {
-  textIn,
   type Doubt,
   type GradedTrial,
   type Runtime,
@@ -9,10 +8,8 @@ import {
   type TrialOutcome,
 } from '../../contract/grading.ts';
 import { message, withCoded } from '../../contract/messages/index.ts';
-import { phraseOf } from '../../contract/messages/message.ts';
 import { searchName } from '../../contract/statement.ts';
 import { directedTestNamed } from '../../directed/index.ts';
-import { isAboutCpuLimit } from '../../engine/refusal.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
 import { isLasting, lateInCrowd } from '../blame/causes.ts';
 import { waitForSpace } from '../../runtime/process/diskSpace.ts';
@@ -26,7 +23,6 @@ import type { PlannedTrial } from './plan.ts';
 import type { RealRuns } from './realRuns.ts';
 import type { Runners } from './runners.ts';
 import { circumstancesOf, pastDeadline, type TrialContext } from './runTrial.ts';
-import { withoutTimedPromises } from './searchTrial.ts';
 import { flagsOf } from './trialOptions.ts';
 
 export interface ItemContext extends TrialContext, SimContext {
@@ -59,12 +55,11 @@ const worksOnlySimulatedWithoutNamespaces: Text = {
   es: 'el programa funciona en el simulador, pero no con procesos reales. Puede que necesite un segundo puerto entre sus nodos, lo que requiere espacios de nombres de red',
 };
 
-/** Tries the trial's runtimes in order. The last run that is returned decides. Returns undefined if interrupted. */
+/** For any trial but a search. Tries its runtimes in order. The last run that is returned decides. Returns undefined if interrupted. */
 export async function runPlanned(
   trial: PlannedTrial,
   context: ItemContext,
 ): Promise<readonly GradedTrial[] | undefined> {
-  if (trial.name === searchName) return runSearches(trial, context);
   const passed: GradedTrial[] = [];
   let notSimulated: NotSimulated | undefined;
   let notRun: GradedTrial | undefined;
@@ -94,68 +89,7 @@ export async function runPlanned(
   ];
 }
 
-/**
- * The simulator switches a compiled program's threads only at system calls, so a real run follows a search that has found nothing.
- * It counts only if it breaks a promise that no timing can excuse, or is void.
- */
-async function runSearches(
-  trial: PlannedTrial,
-  context: ItemContext,
-): Promise<readonly GradedTrial[] | undefined> {
-  const simulated = await runSearch(trial, context);
-  const { brokenPromise, crashOutput } = simulated?.at(-1) ?? {};
-  if (simulated === undefined || (brokenPromise ?? crashOutput) !== undefined) return simulated;
-  if (simulated.some(isVoid)) return simulated;
-  const program = withoutTimedPromises(context.program);
-  if (trial.hasRealRun !== true || hasOwnGuest(context.language) || program === undefined) return simulated;
-  const studentOptions = withoutTimedPromises(context.studentOptions ?? {}) ?? {};
-  const real = await runOnce({ ...trial, hasFaults: false }, 'process', {
-    ...context,
-    program,
-    studentOptions,
-  });
-  if (real === undefined) return undefined;
-  return 'whyNot' in real || (real.brokenPromise === undefined && !isVoid(real)) ? simulated : [real];
-}
-
-/** A search has no other runtime to fall back on, so one that cannot be completed is undecided. */
-async function runSearch(
-  trial: PlannedTrial,
-  context: ItemContext,
-): Promise<readonly GradedTrial[] | undefined> {
-  const ruledOut: NotSimulated = { whyNot: message('promise.only-processes'), repeat: '' };
-  const result = trial.runtimes.includes('sim') ? await runOnce(trial, 'sim', context) : ruledOut;
-  if (result === undefined) return undefined;
-  if (
-    !('whyNot' in result) &&
-    (result.outcome === 'held' || result.brokenPromise !== undefined || isVoid(result))
-  )
-    return [result];
-  if (!('whyNot' in result) && result.crashOutput !== undefined)
-    return [
-      withCoded({
-        ...result,
-        whyNotSimulated: message('promise.cut-short', { why: message('promise.node-crashed') }),
-      }),
-    ];
-  const why = 'whyNot' in result ? result.whyNot : phraseOf(result, textIn(result.why ?? '', 'en'));
-  const whyNotSimulated = message('promise.cut-short', { why });
-  // At its limit on CPU time, the simulator refuses a compiled program or a Python `while` loop. So there is no run to confirm.
-  const isAtLimit = isAboutCpuLimit(why);
-  return [
-    withCoded({
-      name: trial.name,
-      outcome: 'undecided',
-      runtime: 'sim',
-      whyNotSimulated,
-      ...(isAtLimit && { crashOutput: '', isAtLimit }),
-      repeat: result.repeat,
-      seconds: 0,
-    }),
-  ];
-}
-
-function onlySimulated({ needsBoth: _, ...trial }: PlannedTrial): PlannedTrial {
+export function onlySimulated({ needsBoth: _, ...trial }: PlannedTrial): PlannedTrial {
   return { ...trial, runtimes: ['sim'] };
 }
 
@@ -228,7 +162,7 @@ function afterSeeds(trial: PlannedTrial): PlannedTrial {
   return { ...trial, options: { ...trial.simulated, rate: rateAfterSeeds }, isLight: true };
 }
 
-async function runOnce(
+export async function runOnce(
   trial: PlannedTrial,
   runtime: Runtime,
   context: ItemContext,
@@ -246,11 +180,15 @@ async function runOnce(
     const result = await simulate(trial, context);
     return result === undefined || 'whyNot' in result ? result : store(result);
   }
-  return realRuns.run(key, async (unneeded) => {
-    const signal = context.signal === undefined ? unneeded : AbortSignal.any([context.signal, unneeded]);
-    const result = await runUnlessObstructed(trial, { ...context, signal });
-    return result && store(result);
-  });
+  return realRuns.run(
+    key,
+    async (unneeded) => {
+      const signal = context.signal === undefined ? unneeded : AbortSignal.any([context.signal, unneeded]);
+      const result = await runUnlessObstructed(trial, { ...context, signal });
+      return result && store(result);
+    },
+    trial.isSideBySide,
+  );
 }
 
 /** This is the last time that anything but a report reads the trial's run folder. */
@@ -313,8 +251,8 @@ async function runUnlessObstructed(
 async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<GradedTrial | undefined> {
   const first = await context.runners.runReal(trial, context);
   if (first === undefined) return undefined;
-  // No mark waits for the result of a search, unless it is void.
-  if (trial.name === searchName && !isVoid(first)) return first;
+  // No mark waits for the overlapping clients that follow a simulated search, unless their run is void.
+  if (trial.name === searchName && !trial.hasFaults && !isVoid(first)) return first;
   if (first.isUnavailable === true && context.isUnavailable === true) return first;
   if (!inconclusive.includes(first.outcome) || couldNotRun(first)) return first;
   // The teacher has to correct the function or judge the counterexample, and a lucky retry would hide that.

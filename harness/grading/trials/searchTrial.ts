@@ -8,7 +8,15 @@ import {
   type Statement,
 } from '../../contract/statement.ts';
 import { isFunction } from '../rubrics/functions.ts';
-import { optionPairs, programsOf, rulesFor, seedsOf, startTests, type PlannedTrial } from './plan.ts';
+import {
+  optionPairs,
+  programsOf,
+  rulesFor,
+  runtimesOf,
+  seedsOf,
+  startTests,
+  type PlannedTrial,
+} from './plan.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
 const runsDefault = 20;
@@ -16,6 +24,10 @@ const runsDefault = 20;
 const runsMax = 1000;
 const seedLimit = 1_000_000;
 const patienceMinSeconds = 5;
+/** A drawn run on real processes mostly waits for its deadlines, which takes about this long. */
+const realRunSeconds = 70;
+/** So this many take the place of one cluster. The shares of a power of two add up exactly. */
+export const realRunsAtOnce = 8;
 
 /** Their `seconds` are about requests. Those of the other rules are about the nodes' copies. */
 const requestRules: readonly RuleName[] = ['answered', 'served', 'recovers'];
@@ -86,8 +98,8 @@ export function searchTrialOf(rubric: Rubric, items: readonly RubricItem[]): Pla
     options: flags,
     simulated: flags,
     hasFaults: true,
-    seconds: 0,
-    runtimes: rubric.runtime === 'process' ? [] : ['sim'],
+    seconds: realRunSeconds * Math.ceil(runs / realRunsAtOnce),
+    runtimes: runtimesOf(rubric.runtime ?? 'auto', 'sim'),
     ...(rubric.runtime === 'auto' && { hasRealRun: true }),
     seeds: { first, count: runs },
   };
@@ -107,6 +119,12 @@ export function withStatement(program: TrialOptions, statement: Statement): Tria
     ...program,
     rules: JSON.stringify({ ...(JSON.parse(program.rules ?? '{}') as object), statement }),
   };
+}
+
+/** The same search, for real processes in the place of the simulator. */
+export function withDrawnRealRuns(program: TrialOptions): TrialOptions {
+  const { statement } = JSON.parse(program.rules ?? '{}') as { statement: Statement };
+  return withStatement(program, { ...statement, drawsRealRuns: true });
 }
 
 /** The same search with the promises of only one rule, which is enough to repeat a run that broke it. */

@@ -1,4 +1,4 @@
-/** The promises by which a unit's directed tests are judged (checkers/promises/testJudge.ts). */
+/** What a unit's directed tests bring to a rubric: the promises by which they are judged (checkers/promises/testJudge.ts), and a proxy. */
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Statement } from '../../contract/statement.ts';
 import { isUnitTest } from '../../directed/index.ts';
@@ -21,6 +21,12 @@ export function statementOfTest(rubric: Rubric, source: RubricItem, test: string
   const { patience, promises } = statementFor(rubric, items);
   const { data } = conditionsOf(stating, source.program) ?? {};
   return { ...(data && { data }), deadlines: [], patience, promises };
+}
+
+/** A unit's tests are written for its layout, so a rubric that lists one asks for the unit's proxy. */
+export function proxyOfUnitTests({ items }: Rubric, program: string | undefined): Rubric['proxy'] {
+  const tests = items.filter((item) => item.program === program).flatMap(({ tests = [] }) => tests);
+  return tests.filter(isUnitTest).flatMap((test) => unitOf(test).proxy ?? [])[0];
 }
 
 function unitOf(test: string): Rubric {

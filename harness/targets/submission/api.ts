@@ -61,7 +61,7 @@ function routeOf(operation: Partial<ApiOperation> | undefined): string {
   return `${operation?.method} ${operation?.path}`;
 }
 
-function overridesOf({ api = {} }: ApiFields): ApiOverrides {
+export function overridesOf({ api = {} }: Pick<Manifest, 'api'>): ApiOverrides {
   return typeof api === 'string' ? { profile: api } : api;
 }
 

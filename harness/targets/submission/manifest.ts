@@ -54,7 +54,7 @@ function isManifest(value: unknown): value is Manifest {
   return schemaProblems('submission', value).length === 0;
 }
 
-/** Overrides fields of the manifest with the JSON given to `--rules`. Throws UsageError. */
+/** Overrides fields of the manifest with the JSON given to `--rules`, in which null removes a field. Throws UsageError. */
 export function withRules(submission: Submission, text: string, models: readonly NodeModel[]): Submission {
   const { value, syntaxErrors } = parseHandwritten(text);
   const given = (isObject(value) ? value : {}) as Partial<Manifest>;
@@ -68,7 +68,8 @@ export function withRules(submission: Submission, text: string, models: readonly
   const { manifest: declared } = submission;
   // What is asked of one model says nothing about another.
   const keepsModel = (rules.model ?? declared.model) === declared.model;
-  const manifest = { ...(keepsModel ? declared : withoutRandomRuns(declared)), ...rules };
+  const fields = Object.entries({ ...(keepsModel ? declared : withoutRandomRuns(declared)), ...rules });
+  const manifest = Object.fromEntries(fields.filter(([, field]) => field !== null)) as unknown as Manifest;
   const problems = [
     ...(isObject(value) ? syntaxErrors : [message('rules-not-object')]),
     ...schemaMessages('submission', manifest),

@@ -9,9 +9,6 @@ import { message } from '../../contract/messages/index.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { isFile } from './manifestFile.ts';
 
-/** The submission relies on its own adapter. That is no evidence against its program: `init` writes such adapters. */
-export class OwnAdapter extends UsageError {}
-
 /** Whether the submission's own submission.json set this field. */
 function isSelfDeclared(
   {
@@ -28,15 +25,6 @@ function isSelfDeclared(
 export function requireSandboxable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
     throw new UsageError(message('sandbox-refuses-adapter', { client: submission.manifest.client! }));
-}
-
-/**
- * Throws UsageError if the submission sets a field that is reserved for the teacher. Apply the rubric's rules first.
- */
-export function requireGradable(submission: Submission): void {
-  if (isSelfDeclared(submission, 'client'))
-    throw new OwnAdapter(message('grading-refuses-adapter', { client: submission.manifest.client! }));
-  if (isSelfDeclared(submission, 'sharedFolder')) throw new UsageError(message('own-shared-folder'));
 }
 
 /** What says where a program's overlay is. */

@@ -59,6 +59,7 @@ describe("a student's self-check", () => {
   function checked(variant: ReturnType<typeof variantOf>, test: string) {
     const submission = writeVariant(variant, folder());
     writeRubric(submission, {
+      model: variant.family.model,
       items: [item('graded', { tests: [test] }), item('Any faults', { id: 'random', random: {} })],
     });
     return runCommand(['sim', submission, '--test', 'all', '--no-store', '--out', join(folder(), 'runs')]);

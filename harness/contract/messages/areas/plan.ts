@@ -212,12 +212,6 @@ export const planMessages = {
     es: ({ client }) =>
       `la evaluación no carga un adaptador indicado por la entrega (${client}), porque se ejecutaría dentro del evaluador. Solo la rúbrica puede definir "client"`,
   }),
-  'own-shared-folder': entry({
-    en: () =>
-      'only the rubric can set "sharedFolder", because nodes that share their files cannot be partitioned',
-    es: () =>
-      'solo la rúbrica puede definir "sharedFolder", porque los nodos que comparten archivos no se pueden particionar',
-  }),
   'or-else': entry({
     en: () => ', or ',
     es: () => ', o ',

@@ -219,9 +219,9 @@ export const promiseMessages = {
     en: () => 'no run had the successful requests and the faults that a pass needs',
     es: () => 'ninguna ejecución tuvo las solicitudes atendidas y los fallos necesarios para aprobar',
   }),
-  'promise.only-processes': entry({
-    en: () => 'it needs the simulator, and the runtime is `process`',
-    es: () => 'necesita el simulador, y el runtime es `process`',
+  'promise.not-real': entry<Texts<'why'>>({
+    en: ({ why }) => `a run on real processes showed too little: ${why}`,
+    es: ({ why }) => `una ejecución con procesos reales mostró demasiado poco: ${why}`,
   }),
   'promise.only-with-crashes': entry({
     en: () =>

@@ -51,6 +51,25 @@ export const rubricMessages = {
     en: () => 'an earlier item',
     es: () => 'un criterio anterior',
   }),
+  'rubric.not-granted': entry<Texts<'line'>>({
+    en: ({ line }) => `the program needs what the rubric does not grant: ${line}`,
+    es: ({ line }) => `el programa necesita algo que la rúbrica no concede: ${line}`,
+  }),
+  'rubric.not-checked': entry<Texts<'line'>>({
+    en: ({ line }) => `the program can take all this item's checks only if the rubric has: ${line}`,
+    es: ({ line }) =>
+      `el programa solo puede pasar por todas las comprobaciones de este criterio si la rúbrica tiene: ${line}`,
+  }),
+  'rubric.lacks-proxy': entry({
+    en: () => 'the rubric asks for a proxy, but submission.json has no "proxy" that says how to start it',
+    es: () => 'la rúbrica pide un proxy, pero submission.json no tiene un "proxy" que indique cómo iniciarlo',
+  }),
+  'rubric.lacks-state': entry<Texts<'line'>>({
+    en: ({ line }) =>
+      `the invariants were not all checked: the rubric has "state", but submission.json has nothing like ${line}`,
+    es: ({ line }) =>
+      `no se comprobaron todos los invariantes: la rúbrica tiene "state", pero submission.json no tiene nada como ${line}`,
+  }),
   'rubric.run-without-model': entry({
     en: () =>
       'a rubric that sets "run" must also set "model", because submission.json is then ignored. Only functions need no model',

@@ -325,8 +325,8 @@ export const simulatorMessages = {
       'una semilla puede tener 4 o 5 nodos, porque el programa recibe una lista de pares y submission.json no indica un tamaño. Si solo está pensado para tres, añade "nodes": 3',
   }),
   'graded-on-other-size': entry<Texts<'nodes'>>({
-    en: ({ nodes }) => `This seed had ${nodes} nodes, because submission.json states no "nodes".`,
-    es: ({ nodes }) => `Esta semilla tuvo ${nodes} nodos, porque submission.json no indica "nodes".`,
+    en: ({ nodes }) => `This seed had ${nodes} nodes, because the rubric states no "nodes".`,
+    es: ({ nodes }) => `Esta semilla tuvo ${nodes} nodos, porque la rúbrica no indica "nodes".`,
   }),
   'enough-failures': entry<Texts<'failures' | 'seeds'>>({
     en: ({ failures, seeds }) => `stopped after ${failures} failures; --seeds ${seeds} runs every seed`,

@@ -4,6 +4,7 @@ title:
   es: Elección de líder tras un proxy
 model: leader-follower
 durable: true
+proxy: { count: 1 }
 options: { failover: highest-log, reads: any }
 runtime: auto
 # Not from apt: servers hang with the python3-grpcio of Ubuntu 22.04, Gradescope's default (Launchpad bug 1971114).

@@ -34,7 +34,11 @@ export function harmfulIn({ mistakes }: Family, style: Style | undefined): reado
 export function gradeVariant(variant: Variant, rubric: Rubric): Promise<SubmissionGrade> {
   return withTemporaryFolder('ordeal-catalogue-', async (out) => {
     const folder = writeVariant(variant, join(out, 'programs'));
-    const [graded] = await gradeFolders([folder], rubric, out, { jobs: 1 });
+    // A variant without the route stands for a class whose teacher asks for no state.
+    const { state: _, ...stateless } = rubric;
+    const [graded] = await gradeFolders([folder], variant.hasState === true ? rubric : stateless, out, {
+      jobs: 1,
+    });
     return graded ?? assert.fail(`${folder} was not graded`);
   });
 }

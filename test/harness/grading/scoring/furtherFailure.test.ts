@@ -5,7 +5,8 @@ import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import type { Result } from './examinations.ts';
 import { marked, neededRecords, paperOf, type ResultOf } from './marked.ts';
 
-const raft = loadRubric('raft');
+// These made-up trials show no state.
+const { state: _, ...raft } = loadRubric('raft');
 const stale: Result = { outcome: 'violated', symptoms: ['stale-read'], meetsOwnChecks: true };
 const lost: Result = { outcome: 'violated', symptoms: ['lost-write'] };
 const notRefused: Result = { outcome: 'violated', symptoms: ['not-refused'] };

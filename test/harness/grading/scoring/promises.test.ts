@@ -10,7 +10,7 @@ import { searchCrashOf } from '../../../../harness/grading/simulation/searchCras
 import { searchEnd, type SearchFinding } from '../../../../harness/grading/simulation/searchEnd.ts';
 import { estimatedSeconds } from '../../../../harness/grading/trials/estimate.ts';
 import { searchTrialOf } from '../../../../harness/grading/trials/searchTrial.ts';
-import { evidenceLine, wasSearchCutShort } from '../../../../reports/grade/itemEvidence.ts';
+import { evidenceLine } from '../../../../reports/grade/itemEvidence.ts';
 import { accountOf } from '../../../../reports/grade/reconciliation.ts';
 import { gradeWords } from '../../../../reports/grade/words.ts';
 import { submissionGrade } from '../exports/grades.ts';
@@ -96,7 +96,12 @@ describe('marking with a search', () => {
       { tests: { small: { ...fails, doubts } }, broken },
       '? 20 ?',
     ],
-    ['takes nothing for a search that was cut short', { facts: cutShort }, '8 20 28'],
+    ['withholds the items of a search that was cut short', { facts: cutShort }, '? ? ?'],
+    [
+      'keeps an item whose promise could not have cost anything in such a search',
+      { tests: { medium: fails }, facts: cutShort },
+      '8 0 ?',
+    ],
     [
       'charges a crash to the item that promises responses',
       { broken: ['small/answered'], facts: crash },
@@ -153,12 +158,12 @@ describe('marking with a search', () => {
     assert.equal(statusesOf(gradesFrom(paper, records)), 'withheld, failed');
   });
 
-  it('flags a search that was cut short after a cheaper promise of the same item broke', () => {
+  it('withholds the item if its search was cut short after a cheaper promise of the same item broke', () => {
     const promising: RubricItem = { ...large, promises: [{ rule: 'fresh' }, { rule: 'written' }] };
     for (const points of [8, 28]) {
       const lost: RubricItem = { ...small, points, excuses: ['fresh'] };
       const grade = graded({ ...smallLost, items: [lost, promising], facts: cutShort }).grades[1]!;
-      assert.deepEqual([grade.points, wasSearchCutShort(grade)], [points, true]);
+      assert.equal(grade.status, 'withheld');
     }
   });
 
@@ -196,9 +201,9 @@ describe('marking with a search', () => {
     assert.match(lines[2]!, /^Simulated: search\./);
   });
 
-  it('tells the teacher whose search was cut short', () => {
+  it('tells the teacher whose search was cut short by a crash', () => {
     const submissions = [
-      submissionGrade('ana', graded({ facts: cutShort }).grades),
+      submissionGrade('ana', graded({ broken: ['small/answered'], facts: crash }).grades),
       submissionGrade('ben', graded({ broken }).grades),
     ];
     const { lists } = accountOf({ version: 1, release: '1', sandbox: 'none', submissions }, 'en');
@@ -235,11 +240,11 @@ describe('a search', () => {
     assert.notDeepEqual(seedsOf([]), seedsOf([2]));
   });
 
-  it('counts in the estimate, unless the rubric rules out the simulator', () => {
+  it('counts in the estimate, and takes longer on real processes', () => {
     const secondsOf = (runtime: 'auto' | 'process', runs: number) =>
       estimatedSeconds({ ...rubric, runtime, conditions: { runs } }, { language: 'Python' });
     assert(secondsOf('auto', 21) > secondsOf('auto', 1) + 10);
-    assert.equal(secondsOf('process', 21), secondsOf('process', 1));
+    assert(secondsOf('process', 21) > secondsOf('process', 1) + 100);
   });
 
   const vacuous = { outcome: 'vacuous' } as const;

@@ -147,7 +147,12 @@ describe('a rubric that requires the state', () => {
       [hidden],
       /GET \/debug returned/,
     ],
-    ["names an adapter's function", { ...lenient, state: {} }, [hidden], /but state\(\) returned/],
+    [
+      "names the field if the route is the student's",
+      { ...lenient, state: {} },
+      [hidden],
+      /but "state" returned/,
+    ],
     [
       'asks for no fields of another model',
       { ...rubricOf(random), model: 'quorum' },

@@ -1,6 +1,7 @@
 /** What a rubric requires of a submission, whatever the submission declares. Nothing is started. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import type { DeclaredRefusals } from '../../../../harness/contract/apiProfile.ts';
 import { textIn, type Rubric } from '../../../../harness/contract/grading.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
 import { planTest } from '../../../../harness/engine/planTest.ts';
@@ -92,16 +93,11 @@ describe('the plan of an item', () => {
     const rulesIn = ({ program }: ItemPlan): Partial<Manifest> =>
       JSON.parse(program.rules ?? '{}') as Partial<Manifest>;
 
-    it("keeps only the options that the rubric's model accepts", async () => {
+    it('drops the options of its own model', async () => {
       submit({ model: 'leader-follower', options: { reads: 'any' } });
       assert.deepEqual((await randomRunOf(loadRubric('raft'))).nodes, 3);
       const plan = await planOf(rubricOf({}), 'one');
-      assert.deepEqual([rulesIn(plan).options, plan.withheld], [{}, undefined]);
-      submit({ model: 'eventual', options: { syncInterval: 300 } });
-      assert.equal(
-        rulesIn(await planOf(rubricOf({ model: 'crdt' }, 'count-and-read'), 'one')).options,
-        undefined,
-      );
+      assert.deepEqual([rulesIn(plan).options, plan.withheld], [null, undefined]);
     });
 
     it('keeps the routes that its mapping relies on', async () => {
@@ -177,9 +173,7 @@ describe('the plan of an item', () => {
         assert.deepEqual(await randomRunOf(loadRubric(model)), plain);
       });
 
-    it('keeps options with an equally strong claim, and a weaker claim that the rubric allows', async () => {
-      submit({ model: 'quorum', options: { r: 1, w: 3, readRepair: 'sync' } });
-      assert.equal((await planOf(loadRubric('quorum'), 'faults')).program.rules, undefined);
+    it('has a weaker claim if the rubric allows it', async () => {
       submit({ model: 'raft', durable: false });
       const lenient = await randomRunOf({
         ...loadRubric('raft'),
@@ -189,29 +183,17 @@ describe('the plan of an item', () => {
       assert(!lenient.faults.includes('kill') && !lenient.claim.includes('linearizable'));
     });
 
-    it('keeps a weaker claim where the item names its own guarantee, or has only directed tests', async () => {
-      submit({ model: 'leader-follower', options: { reads: 'any' } });
-      const item = { id: 'a', title: 'A', points: 1 };
-      for (const trials of [
-        { tests: ['forgets-after-kill'] },
-        { random: {}, guarantee: 'convergence' } as const,
-      ])
-        assert.equal(
-          (await planOf({ title: 'R', items: [{ ...item, ...trials }] }, 'a')).program.rules,
-          undefined,
-        );
-    });
-
     it('does not exempt a program from partitions because it has no peer placeholder', async () => {
       submit({ model: 'quorum', run: ['node', 'node.mjs'] });
       await assert.rejects(randomRunOf(loadRubric('quorum')), /partition cannot be injected/);
     });
 
-    it('follows the data type', async () => {
+    it("follows the rubric's data type", async () => {
       submit({ model: 'crdt' });
-      assert(!(await planOf(loadRubric('crdt'), 'sum')).item.tests?.includes('subtraction-undone'));
-      submit({ model: 'crdt', options: { type: 'pn-counter' } });
-      assert((await planOf(loadRubric('crdt'), 'sum')).item.tests?.includes('subtraction-undone'));
+      const rubric = loadRubric('crdt');
+      assert(!(await planOf(rubric, 'sum')).item.tests?.includes('subtraction-undone'));
+      const { item } = await planOf({ ...rubric, options: { type: 'pn-counter' } }, 'sum');
+      assert(item.tests?.includes('subtraction-undone'));
     });
 
     it('is lost, not withheld, if the program does not offer the operation', async () => {
@@ -245,7 +227,85 @@ describe('the plan of an item', () => {
     });
   });
 
+  describe('for a program that the rubric does not provide for', () => {
+    const proxy = { run: ['node', 'proxy.mjs', '{peers}'] };
+    const state = { path: '/status', atomic: true };
+    const cas = (refusals: DeclaredRefusals) => ({ api: { operations: { cas: { refusals } } } });
+    const rows: readonly [string, string, Partial<Manifest>, string | RegExp][] = [
+      ['raft', 'starts', { proxy }, '"proxy": {"count":1}'],
+      ['election', 'starts', { proxy, clients: 'nodes' }, '"clients": "nodes"'],
+      ['raft', 'starts', { sharedFolder: true }, '"sharedFolder": true'],
+      ['raft', 'starts', { nodes: 5, ports: [1, 2, 3, 4, 5] }, '"nodes": 5'],
+      ['crdt', 'starts', { options: { type: 'pn-counter' } }, '"options": {"type":"pn-counter"}'],
+      ['storage-node', 'starts', { api: { writes: 'leader' } }, '"api": {"writes":"leader"}'],
+      ['raft', 'starts', cas({ unmet: { status: 412 } }), /"status":412/],
+      ['storage-node', 'starts', cas({ unmet: { body: { ok: false } } }), /"ok":false/],
+      ['raft', 'faults', { state, ports: [1, 2, 3] }, '"nodes": 3'],
+      ['raft', 'faults', { state, api: { operations: { cas: null } } }, '"api": {"operations":{"cas":null}}'],
+    ];
+    for (const [name, id, fields, line] of rows)
+      it(`is withheld under ${name} for ${JSON.stringify(fields)}, until the rubric has the line`, async () => {
+        const rubric = loadRubric(name);
+        submit({ model: rubric.model, ...fields });
+        const plan = await planOf(rubric, id);
+        const { name: given = '' } = plan.cause ?? plan.unchecked!.cause;
+        assert(typeof line === 'string' ? given === line : line.test(given), given);
+        const granted = await planOf({ ...rubric, ...(JSON.parse(`{${given}}`) as object) }, id);
+        assert.deepEqual([granted.withheld, granted.unchecked], [undefined, undefined]);
+      });
+
+    it('is withheld if the rubric asks for a proxy or a state that it does not declare', async () => {
+      submit({ model: 'leader-follower' });
+      assert.equal((await planOf(loadRubric('election'), 'starts')).cause?.kind, 'undeclared');
+      for (const [own, kind] of [
+        [undefined, 'undeclared'],
+        ['/status', 'undeclared'],
+        [state, undefined],
+      ]) {
+        submit({ model: 'raft', state: own });
+        assert.equal((await planOf(loadRubric('raft'), 'faults')).unchecked?.cause.kind, kind);
+        assert.equal((await planOf(loadRubric('raft'), 'starts')).unchecked, undefined);
+      }
+    });
+
+    it('has a proxy under a rubric that lists the tests of a unit with one', async () => {
+      submit({ model: 'leader-follower', proxy });
+      const items = [{ id: 'a', title: 'A', points: 1, tests: ['leaders-in-turn'] }];
+      assert.equal((await planOf({ title: 'R', model: 'leader-follower', items }, 'a')).withheld, undefined);
+    });
+
+    it('does not choose the guarantee of random runs by its model', async () => {
+      submit({ model: 'eventual' });
+      const items = [{ id: 'a', title: 'A', points: 1, random: {} }];
+      assert.equal((await planOf({ title: 'R', items }, 'a')).unchecked?.cause.name, '"model": "eventual"');
+    });
+
+    it("earns nothing without the route for another model's test", async () => {
+      submit({ model: 'causal' });
+      const items = [{ id: 'a', title: 'A', points: 1, tests: ['older-wins', 'deleted-comes-back'] }];
+      assert.match(
+        (await planOf({ title: 'R', model: 'causal', items }, 'a')).unchecked?.cause.name,
+        /"delete":null/,
+      );
+    });
+
+    it("takes all of a manifest that comes with the teacher's overlay", async () => {
+      const files = { 'submission.json': manifestOf({ model: 'raft', proxy, timeoutMs: 5000 }) };
+      writeFiles(join(folder(), 'overlay'), files);
+      writeFiles(ana(), { ...files, 'node.mjs': '' });
+      const items = [{ id: 'a', title: 'A', points: 1, tests: ['no-majority'] }];
+      const { withheld, program } = await planOf({ title: 'R', overlay: 'overlay', items }, 'a');
+      assert.deepEqual([withheld, program.rules], [undefined, undefined]);
+    });
+  });
+
   describe('under the default rubric', () => {
+    it('is withheld for a proxy, which no fault would reach', () => {
+      submit({ model: 'raft', proxy: { run: ['node', 'node.mjs'] } });
+      const { rubric } = defaultRubric(ana(), 'links');
+      assert.equal(planItem({ folder: ana(), rubric }, rubric.items[0]!, 'links').cause?.kind, 'grant');
+    });
+
     it('is left out with a reason if the program claims too little', () => {
       submit({ model: 'eventual', durable: false });
       const { rubric, omitted } = defaultRubric(ana(), 'links');
@@ -303,10 +363,8 @@ describe('the plan of an item', () => {
   it("rejects a submission's adapter, unless the rubric's replaces it", async () => {
     writeFiles(folder(), { 'adapter.mjs': adapter });
     submit({ model: 'raft', client: 'adapter.mjs' });
-    await assert.rejects(
-      planOf({ title: 'R', items }, 'a'),
-      /does not load an adapter supplied by the submission/,
-    );
+    const { withheld = '' } = await planOf({ title: 'R', items }, 'a');
+    assert.match(textIn(withheld, 'en'), /does not load an adapter supplied by the submission/);
     const { program, studentOptions } = await planOf({ title: 'R', client: 'adapter.mjs', items }, 'a');
     assert.equal(program.rules, JSON.stringify({ client: join(folder(), 'adapter.mjs') }));
     assert.equal(studentOptions.rules, '{"client":"adapter.mjs"}');

@@ -11,7 +11,7 @@ import { openTarget } from '../../../../harness/targets/index.ts';
 import { adapterProblems, adapterProfile } from '../../../../harness/targets/submission/adapter.ts';
 import { adapterClient, adapterNodes } from '../../../../harness/targets/submission/adapterClient.ts';
 import { readSubmission, withRules } from '../../../../harness/targets/submission/manifest.ts';
-import { adapterFile, requireGradable } from '../../../../harness/targets/submission/trust.ts';
+import { adapterFile } from '../../../../harness/targets/submission/trust.ts';
 import { models } from '../../../../nodes/index.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
@@ -45,15 +45,12 @@ describe('a client adapter', () => {
     assert.ok(!existsSync(mark));
   });
 
-  it('is accepted in grading only from the teacher, as is a shared folder', () => {
-    writeManifest({ client: 'adapter.ts', sharedFolder: true });
+  it('is found beside the file that names it', () => {
+    writeManifest({ client: 'adapter.ts' });
     const own = readSubmission(folder(), models);
-    assert.throws(() => requireGradable(own), /grading does not load an adapter/);
     const withClient = withRules(own, '{"client": "teacher.ts"}', models);
     assert.equal(adapterFile(withClient), resolve('teacher.ts'));
-    assert.throws(() => requireGradable(withClient), /only the rubric can set "sharedFolder"/);
     const supplied = readSubmission(folder(), models, 'test/submissions/shape-log/submission.json');
-    requireGradable(supplied);
     assert.equal(adapterFile(supplied), resolve('test/submissions/shape-log/adapter.ts'));
   });
 
