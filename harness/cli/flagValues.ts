@@ -37,11 +37,16 @@ export function seconds(max: number): (text: string) => number {
 }
 
 /** Like `seconds`, for times so long that a bare number could as well mean minutes. */
-export function secondsWithUnit(text: string): number {
-  const value = secondsIn(text);
-  if (value > 0) return value;
-  throw new InvalidArgumentError('Expected a time such as 90m or 2h.');
+export function secondsWithUnit(max: number): (text: string) => number {
+  return (text) => {
+    const value = secondsIn(text);
+    if (value > 0 && value <= max) return value;
+    throw new InvalidArgumentError(`Expected a time such as 90m or 2h, above 0 and at most ${max / 3600}h.`);
+  };
 }
+
+/** The whole hours, in seconds, that a timer can wait. Node's fire at once beyond 2^31 - 1 ms. */
+export const timerSecondsMax: number = 596 * 3600;
 
 /** Parses `i/n`, one machine's share of the work. */
 export function shard(text: string): { readonly number: number; readonly of: number } {

@@ -11,7 +11,7 @@ import {
   type AutograderOptions,
   type ExportedAutograder,
 } from '../../grading/index.ts';
-import { secondsWithUnit } from '../flagValues.ts';
+import { secondsWithUnit, timerSecondsMax } from '../flagValues.ts';
 import { flag } from '../sharedFlags.ts';
 import { printNote } from '../terminal.ts';
 import { formatSeconds } from '../workProgress.ts';
@@ -32,7 +32,11 @@ function gradescopeCommand(): Command {
     .addOption(
       flag('rubric', { help: 'rubric to grade by', byDefault: "the one for each submission's model" }),
     )
-    .option('--timeout <time>', 'the timeout that is set in Gradescope (default: 10m)', secondsWithUnit)
+    .option(
+      '--timeout <time>',
+      'the timeout that is set in Gradescope (default: 10m)',
+      secondsWithUnit(timerSecondsMax),
+    )
     .addOption(flag('out', { value: 'file', help: 'output file' }).default('autograder.zip'))
     .action((flags: AutograderOptions & { readonly language: Language }) =>
       withProgress(

@@ -24,7 +24,7 @@ import {
 } from '../../grading/index.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
-import { secondsWithUnit } from '../flagValues.ts';
+import { secondsWithUnit, timerSecondsMax } from '../flagValues.ts';
 import { reporterFlag } from '../reporters.ts';
 import { addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
@@ -85,12 +85,12 @@ export function gradeCommand(): Command {
       flag('jobs', { help: 'submissions to grade in parallel (default: enough for all cores)' }),
       flag('budget', {
         help: 'fit grading into about this time, such as 90m, by giving every submission fewer random runs',
-        parse: secondsWithUnit,
+        parse: secondsWithUnit(timerSecondsMax),
       }),
       new Option(
         '--deadline <time>',
         'stop after this time and leave unfinished rubric items ungraded',
-      ).argParser(secondsWithUnit),
+      ).argParser(secondsWithUnit(timerSecondsMax)),
       new Option('--unsafe-no-sandbox', 'run submissions with your own permissions'),
     ],
     'Output:': [

@@ -146,7 +146,8 @@ HEARTBEAT_TIMEOUT y ARCHIVO_LOG. Las opciones tienen prioridad.`,
   'Expected a positive number.': 'Se esperaba un número positivo.',
   'Expected a time such as 500ms, 30s or 2m, above 0 and at most {} seconds.':
     'Se esperaba un tiempo como 500ms, 30s o 2m, mayor que 0 y de {} segundos como máximo.',
-  'Expected a time such as 90m or 2h.': 'Se esperaba un tiempo como 90m o 2h.',
+  'Expected a time such as 90m or 2h, above 0 and at most {}h.':
+    'Se esperaba un tiempo como 90m o 2h, mayor que 0 y de {}h como máximo.',
   'Expected i/n with i from 1 to n, such as 1/3.': 'Se esperaba i/n, con i entre 1 y n, como 1/3.',
   'Expected a probability of at least 0 and below 1, such as 0.01 or 1%.':
     'Se esperaba una probabilidad desde 0 y menor que 1, como 0.01 o 1%.',

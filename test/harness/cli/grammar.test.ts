@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { commandNamed, commandNames } from '../../../harness/cli/commands.ts';
-import { seconds, secondsWithUnit } from '../../../harness/cli/flagValues.ts';
+import { seconds, secondsWithUnit, timerSecondsMax } from '../../../harness/cli/flagValues.ts';
 import { intendedFlag } from '../../../harness/cli/guesses.ts';
 import { descriptionOf, wholeList } from '../../../harness/cli/list.ts';
 import { listWords } from '../../../harness/cli/listWords.ts';
@@ -64,7 +64,16 @@ describe('the command line', () => {
     for (const [text, value] of Object.entries(durations)) assert.equal(seconds(7200)(text), value, text);
     for (const text of ['', '0s', '-1s', '3h', '1m30', '2d', 's', '1.2.3s'])
       assert.throws(() => seconds(7200)(text), /Expected a time/, text);
-    assert.throws(() => secondsWithUnit('90'), /90m/);
+    assert.throws(() => secondsWithUnit(7200)('90'), /90m/);
+    assert.equal(secondsWithUnit(7200)('2h'), 7200);
+    assert.throws(() => secondsWithUnit(7200)('121m'), /at most 2h/);
+  });
+
+  it('refuses a deadline that no timer can wait for', async () => {
+    assert(1000 * timerSecondsMax < 2 ** 31);
+    const { code, stderr } = await runCommand(['grade', '.', '--deadline', '1000h', '--language', 'es']);
+    assert.equal(code, 254);
+    assert.match(stderr, /de 596h como máximo/);
   });
 
   it('takes a unit in every duration', async () => {
