@@ -60,12 +60,19 @@ function aliasProblems(document: Document, lines: LineCounter): readonly Phrase[
   return problems;
 }
 
+/** How often the value of one anchor may appear, also through other anchors. A few nested ones could otherwise fill the memory. */
+const anchorUsesMax = 10_000;
+
 /** The parser finds some mistakes only now, such as too many aliases or a merge of something that is no map. */
 function valueOf(document: Document, name: string): unknown {
   try {
-    return document.toJS();
+    return document.toJS({ maxAliasCount: anchorUsesMax });
   } catch (error) {
-    throw invalidRubric(name, [messageOf(error)]);
+    // Its other errors of this class are about aliases without an anchor, which have been ruled out.
+    const isExcess = error instanceof ReferenceError;
+    throw invalidRubric(name, [
+      isExcess ? message('rubric.anchor-uses', { max: anchorUsesMax }) : messageOf(error),
+    ]);
   }
 }
 

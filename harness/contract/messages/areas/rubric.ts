@@ -11,6 +11,12 @@ export const rubricMessages = {
     es: ({ where }) =>
       `${where} no se refiere a ninguna ancla; pon entre comillas el texto que empiece por *`,
   }),
+  'rubric.anchor-uses': entry<{ max: number }>({
+    en: ({ max }) =>
+      `its aliases repeat one value more than ${max} times. Use fewer, above all inside values that have an anchor themselves`,
+    es: ({ max }) =>
+      `sus alias repiten un valor más de ${max} veces. Usa menos, sobre todo dentro de valores que tienen su propia ancla`,
+  }),
   'rubric.circular': entry<Texts<'where'>>({
     en: ({ where }) => `${where} refers to a value that contains it`,
     es: ({ where }) => `${where} se refiere a un valor que lo contiene`,

@@ -35,7 +35,22 @@ describe('a rubric', () => {
       /line 2: \*Bonus\* refers to no anchor; put text/,
     );
     assert.match(problemsOf('items: &all [*all]'), /line 1: \*all refers to a value that contains it/);
-    assert.match(problemsOf(`a: &a [1]\nb: [${'*a, '.repeat(200)}]`), /not a valid rubric:\n.*alias/);
+  });
+
+  it('may use an anchor in every item, but not multiply it', () => {
+    const items = Array.from(
+      { length: 150 },
+      (_, at) => `  - { id: a${at}, title: a, points: 1, tests: *t }`,
+    );
+    const first = 'title: x\nitems:\n  - { id: a, title: a, points: 1, tests: &t [stale-read] }';
+    const file = join(folder(), 'shared.yaml');
+    writeFileSync(file, [first, ...items].join('\n'));
+    assert.deepEqual(loadRubric(file).items[150]?.tests, ['stale-read']);
+    const levels = Array.from(
+      { length: 9 },
+      (_, at) => `a${at + 1}: &a${at + 1} [${`*a${at}, `.repeat(10)}]`,
+    );
+    assert.match(problemsOf(['a0: &a0 [1]', ...levels].join('\n')), /more than 10000 times\. Use fewer/);
   });
 
   it('is rejected if its promises cannot be searched', () => {
