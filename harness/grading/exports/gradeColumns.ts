@@ -65,7 +65,9 @@ export function gradeColumns(roster: ClassRoster, { column, outOf }: ColumnChoic
 
 function canvasColumns({ below, headings }: ClassRoster, names: Row, chosen: string | undefined): Found {
   const assignments = names.filter((name) => assignmentId.test(name));
-  const grade = chooseColumn(headings, names, assignments, chosen);
+  // Canvas also imports by title. An assignment with an id goes before another column of its name.
+  const isListed = chosen === undefined || assignments.some((name) => isNamed(name, chosen));
+  const grade = chooseColumn(headings, names, isListed ? assignments : names, chosen);
   return { grade, feedback: -1, maximum: () => positive(below.find(isPointsPossibleRow)?.[grade]) };
 }
 
@@ -130,15 +132,18 @@ function headingsOf([upper = [], lower = []]: readonly Row[], at: number): Row {
   return spansSeveral && !isForGrades ? [own] : [cellIn(upper, at), own];
 }
 
+function isNamed(name: string, chosen: string | undefined): boolean {
+  const wanted = chosen?.trim().toLowerCase();
+  return [name, name.replace(assignmentId, '')].some((form) => form.toLowerCase() === wanted);
+}
+
 function chooseColumn(
   headings: readonly Row[],
   names: readonly string[],
   candidates: readonly string[],
   chosen: string | undefined,
 ): number {
-  const wanted = chosen?.trim().toLowerCase();
-  const matches = (name: string): boolean =>
-    [name, name.replace(assignmentId, '')].some((form) => form.toLowerCase() === wanted);
+  const matches = (name: string): boolean => isNamed(name, chosen);
   const hasHeading = (name: string): boolean => headingsOf(headings, names.indexOf(name)).some(matches);
   const named = candidates.filter(candidates.some(matches) ? matches : hasHeading);
   const [only, other] = chosen === undefined ? candidates : named;

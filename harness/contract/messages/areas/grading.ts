@@ -186,9 +186,9 @@ export const gradingMessages = {
   }),
   'no-assignment': entry({
     en: () =>
-      'the roster has no assignment. Create and publish it in Canvas, then export the gradebook again',
+      'the roster has no assignment. Create and publish it in Canvas, then export the gradebook again. Or name its column with --column',
     es: () =>
-      'la lista de clase no tiene ninguna tarea. Créala y publícala en Canvas, y vuelve a exportar las calificaciones',
+      'la lista de clase no tiene ninguna tarea. Créala y publícala en Canvas, y vuelve a exportar las calificaciones. O indica su columna con --column',
   }),
   'several-assignments': entry({
     en: () => 'the roster has several assignments',

@@ -110,6 +110,12 @@ describe('a Canvas gradebook', () => {
   ];
   const text = lines.join('\n');
 
+  it('gets the grade in a column without an id, if that is chosen', () => {
+    const byTitle = text.replace('Lab (8)', 'Lab');
+    for (const list of [byTitle, byTitle.replace('Quiz (7)', 'Quiz')])
+      assert.match(graded(list, 'en', 'Lab'), /"García, Ana",501,S1,4\.00,7\.50,80/);
+  });
+
   it('gets the grade in the chosen assignment, on its scale, and nothing else changes', () => {
     const expected = lines.with(3, '"García, Ana",501,S1,4.00,7.50,80');
     assert.equal(graded(text, 'en', 'lab'), `\ufeff${expected.join('\r\n')}\r\n`);
