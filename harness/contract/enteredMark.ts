@@ -8,11 +8,12 @@ export interface EnteredMark {
 
 /**
  * Why a graded student's cell in the roster stayed as it was: an item is `withheld`, a `decision` is in doubt, they have
- * `several` submissions with different scores, the column's `scale` is unknown, or the cell holds the teacher's own grade or comment.
+ * `several` submissions with different scores, the class's scores have different `maxima`, the column's `scale` is unknown, or the
+ * cell holds the teacher's own grade or comment.
  */
 export interface NotEntered {
   readonly student: string;
-  readonly why: 'withheld' | 'decision' | 'several' | 'scale' | 'grade-kept' | 'comment-kept';
+  readonly why: 'withheld' | 'decision' | 'several' | 'maxima' | 'scale' | 'grade-kept' | 'comment-kept';
 }
 
 /** The score of a submission that does not wait for the teacher. */

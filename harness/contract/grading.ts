@@ -390,6 +390,8 @@ export interface Reconciliation {
   readonly versions?: readonly (readonly string[])[];
   /** The name under which this grading kept a grades.csv that may have been edited. */
   readonly keptCsv?: string;
+  /** The names under which this command kept the previous gradebook and grades.csv, because a mark fell or disappeared. */
+  readonly keptMarks?: readonly string[];
   /** The marks that this command changed. Absent if there are none. */
   readonly changes?: readonly MarkChange[];
   /** In a class from Moodle, the submissions whose reports its archive lacks. Absent if there are none. */

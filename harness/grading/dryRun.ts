@@ -16,6 +16,7 @@ import { estimateFor } from './gradeAll.ts';
 import { planOrSettle } from './gradeSubmission.ts';
 import { withheldItem } from './scoring/itemGrade.ts';
 import { capacityFor } from './capacity.ts';
+import { requireSameAssignment } from './sameAssignment.ts';
 import { reconcile } from './scoring/reconcile.ts';
 import { executesOwnFile, type GradableSubmission } from './submissions/assignRubrics.ts';
 import type { SubmissionSource } from './submissions/discover.ts';
@@ -71,6 +72,7 @@ export async function dryRun(options: GradeOptions): Promise<DryRun> {
   const capacity = capacityFor(options.jobs);
   const { rubric, sandbox } = setUp(options);
   const out = resolve(options.out ?? 'grades');
+  await requireSameAssignment(out, rubric, sandbox.options, options);
   const scratch = scratchNear(out);
   try {
     const survey = await surveyClass({ out, scratch }, rubric, options);

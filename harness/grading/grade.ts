@@ -12,6 +12,7 @@ import { requireWorkingMachine } from './blame/probe.ts';
 import { capacityFor, lanesOf } from './capacity.ts';
 import { loadDecisions, type Decisions } from './decisions/load.ts';
 import type { MatchedRoster } from './exports/entries.ts';
+import { claimFolder, recordAssignment, requireGradeFolder } from './exports/folderOwner.ts';
 import {
   loadRoster,
   makeGradeFolder,
@@ -29,6 +30,7 @@ import { runsWithin, withRuns } from './rubrics/budget.ts';
 import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric, rubricFolder } from './rubrics/select.ts';
 import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
+import { assignmentFor, requireSameAssignment } from './sameAssignment.ts';
 import { carriedOver, retainedGrades, sortedByName } from './scoring/gradebook.ts';
 import { reconcile } from './scoring/reconcile.ts';
 import { shareOf } from './scoring/shards.ts';
@@ -87,6 +89,8 @@ export interface GradeOptions extends JobOptions, RosterOptions {
   readonly forGradescope?: boolean;
   /** Not a flag. Stops grading a submission at its first lost point, and withholds its unfinished items. */
   readonly untilLoss?: boolean | undefined;
+  /** Not a flag. The caller keeps only its own results in `out`, and replaces them whatever their assignment. */
+  readonly ownsOut?: boolean;
   readonly language?: string;
   readonly out?: string;
 }
@@ -95,7 +99,11 @@ export interface GradeOptions extends JobOptions, RosterOptions {
 export async function grade(options: GradeOptions): Promise<Gradebook> {
   const { rubric, sandbox } = setUp(options);
   requireWorkingMachine(makeGradeFolder(options.out ?? 'grades'));
-  return withGradeFolder(options, (out) => gradeInto(out, rubric, sandbox, options));
+  return withGradeFolder(options, async (out) => {
+    await requireSameAssignment(out, rubric, sandbox.options, options);
+    claimFolder(out);
+    return gradeInto(out, rubric, sandbox, options);
+  });
 }
 
 /** The first step of a grading and of its dry run, before any file is written. Throws UsageError. */
@@ -107,6 +115,7 @@ export function setUp(options: GradeOptions): {
   if (options.submissions.length === 0) throw new UsageError(message('no-submissions-given'));
   const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   requirePaths(options.submissions);
+  requireGradeFolder(options.out ?? 'grades', options.submissions);
   return { rubric, sandbox: chooseSandbox(options) };
 }
 
@@ -277,6 +286,7 @@ async function gradeInto(
   if (stored !== undefined) writeGradebook(out, { ...stored, unfinished });
 
   const { all, pending } = await prepareClass(survey, out, rubric, sandbox.options, options);
+  recordAssignment(out, assignmentFor(rubric, found.submissions, all, options));
   for (const { withheld = '', cause } of pending)
     if (cause?.kind === 'description')
       onProgress?.({ kind: 'rubric', note: headline(textIn(withheld, language)) });
@@ -303,6 +313,7 @@ async function gradeInto(
     roster,
     decisions,
     classmates: found.submissions,
+    replaced: stored,
     onProgress,
   });
   return collectReports(out, written);

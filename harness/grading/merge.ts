@@ -5,7 +5,14 @@ import { orElse } from '../base/orElse.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook } from '../contract/grading.ts';
 import { message } from '../contract/messages/index.ts';
+import { combined, isSameAssignment } from './assignment.ts';
 import { loadDecisions } from './decisions/load.ts';
+import {
+  assignmentIn,
+  otherAssignment,
+  recordAssignment,
+  requireGradeFolder,
+} from './exports/folderOwner.ts';
 import {
   loadRoster,
   readGradebook,
@@ -27,17 +34,23 @@ export interface MergeOptions
 
 /** Throws UsageError. */
 export async function mergeGrades(options: MergeOptions): Promise<Gradebook> {
-  const { folders, onProgress } = options;
+  const { folders, out: given = 'grades', onProgress } = options;
   const shards = new Map(folders.map((folder) => [folder, shardIn(folder)]));
   const books = [...shards.values()];
   const merged = mergeGradebooks(books);
   requireAllShards(shards);
+  requireGradeFolder(given);
   return withGradeFolder(options, (out) => {
+    const assignment = combined(folders.flatMap((folder) => assignmentIn(folder) ?? []));
+    const earlier = assignmentIn(out);
+    if (earlier !== undefined && !isSameAssignment(earlier, assignment))
+      throw otherAssignment(given, earlier);
     const stored = orElse(() => readGradebook(out), undefined);
     const accounts = reconcileMerged(books, merged.submissions, stored);
     const decisions = loadDecisions(options.decisions, new Map([[out, stored], ...shards]));
     const ungraded = (accounts.reconciliation?.ungraded ?? []).map((name) => ({ name }));
     const roster = loadRoster({ ...options, out, stored }, [...merged.submissions, ...ungraded]);
+    recordAssignment(out, assignment);
     for (const grade of merged.submissions) {
       const shard = folders.find((folder) => shards.get(folder)?.submissions.includes(grade)) ?? out;
       replaceFolder(resolve(shard, 'submissions', grade.name), join(out, 'submissions', grade.name));

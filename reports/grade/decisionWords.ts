@@ -46,6 +46,7 @@ const english = {
     remedy:
       'That is right if you deleted their rows. Otherwise put them in this table, since only one is read',
   },
+  keptMarks: 'A mark fell or disappeared, so the previous marks were kept beside grades.csv as',
   keptCsv: {
     label: 'grades.csv may have been edited, so it was kept as',
     remedy:
@@ -101,6 +102,8 @@ const spanish: typeof english = {
     label: 'Decisiones anteriores que ya no se aplican',
     remedy: 'Es lo esperado si borraste sus filas. Si no, ponlas en esta tabla, porque solo se lee una',
   },
+  keptMarks:
+    'Una nota bajó o desapareció, así que las notas anteriores se conservaron junto a grades.csv como',
   keptCsv: {
     label: 'Puede que grades.csv se haya editado, así que se conservó como',
     remedy:

@@ -87,6 +87,7 @@ const english: Words = {
     withheld: 'No grade entered, because items need a rerun or manual review',
     decision: 'No grade entered, because a decision is in doubt',
     several: 'No grade entered, because the student has submissions with different scores',
+    maxima: 'No grade entered, because the maximum scores differ (grade the whole class with one --rubric)',
     scale: "No grade entered, because the column's maximum is unknown (give it with --out-of)",
     'grade-kept': "The roster's own grade was kept (--replace-grades replaces it)",
     'comment-kept': "The roster's own comment was kept, so the feedback is only in the report",
@@ -123,6 +124,8 @@ const spanish: Words = {
     withheld: 'Nota no registrada, porque hay criterios por repetir o revisar',
     decision: 'Nota no registrada, porque hay una decisión dudosa',
     several: 'Nota no registrada, porque hay varias entregas con notas distintas',
+    maxima:
+      'Nota no registrada, porque las notas máximas difieren (califica a toda la clase con una sola --rubric)',
     scale: 'Nota no registrada, porque se desconoce el máximo de la columna (indícalo con --out-of)',
     'grade-kept': 'Se conservó la nota de la lista (--replace-grades la sustituye)',
     'comment-kept': 'Se conservó el comentario de la lista; la retroalimentación está solo en el informe',
@@ -144,7 +147,7 @@ function warningsOf(
   language: string,
 ): readonly AccountList[] {
   const words = decisionWords(language);
-  const { versions = [], keptCsv } = reconciliation ?? {};
+  const { versions = [], keptCsv, keptMarks = [] } = reconciliation ?? {};
   const removed = decisions?.removed?.map(({ submission, item = 'total' }) => `${submission} (${item})`);
   const named = (idsOf: (grade: SubmissionGrade) => readonly string[]): readonly string[] =>
     submissions.flatMap((grade) => idsOf(grade).map((id) => `${grade.name} (${id})`));
@@ -164,6 +167,7 @@ function warningsOf(
     { ...words.outdone, names: named(outdoneDecisions) },
     { ...words.overridden, names: named(overriddenDecisions) },
     { ...words.removed, names: [...new Set(removed)] },
+    { label: words.keptMarks, names: keptMarks },
     { ...words.keptCsv, names: keptCsv === undefined ? [] : [keptCsv] },
   ];
 }
@@ -204,6 +208,7 @@ export function accountOf(book: Gradebook, language: string): Account {
     withheld: notEntered('withheld'),
     decision: notEntered('decision'),
     several: notEntered('several'),
+    maxima: notEntered('maxima'),
     scale: notEntered('scale'),
     'grade-kept': notEntered('grade-kept'),
     'comment-kept': notEntered('comment-kept'),

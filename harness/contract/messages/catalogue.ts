@@ -11,6 +11,7 @@ import { circumstanceMessages } from './areas/circumstance.ts';
 import { commandLineMessages } from './areas/commandLine.ts';
 import { debuggerMessages } from './areas/debugger.ts';
 import { decisionMessages } from './areas/decisions.ts';
+import { gradeFolderMessages } from './areas/gradeFolder.ts';
 import { decidingFactMessages } from './areas/decidingFact.ts';
 import { disturbanceMessages } from './areas/disturbance.ts';
 import { doctorMessages } from './areas/doctor.ts';
@@ -75,6 +76,7 @@ const entries = {
   ...gradingMessages,
   ...autograderMessages,
   ...decisionMessages,
+  ...gradeFolderMessages,
   ...guestMessages,
   ...historyMessages,
   ...hostMessages,

@@ -78,6 +78,7 @@ export async function gradeFolders(
     submissions: folders,
     rubric: file,
     out: join(out, 'grades'),
+    ownsOut: true,
     unsafeNoSandbox: whyNoSandbox() !== null,
   });
   return submissions;

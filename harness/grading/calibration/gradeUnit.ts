@@ -100,6 +100,7 @@ export async function gradePrograms(
     submissions: programs.map((program) => writeUnitProgram(unit, program, join(out, 'programs'))),
     rubric: unit,
     out: join(out, 'grades'),
+    ownsOut: true,
     unsafeNoSandbox: whyNoSandbox() !== null,
     untilLoss,
     jobs,

@@ -61,14 +61,13 @@ export function entryFor(
   const maximum = columns.maximum(row);
   const entered = scaled(grade, maximum);
   const score = maximum === 'rubric' ? String(grade.score) : entered?.mark.toFixed(2);
-  const waitsFor = grade.isInDoubt ? 'decision' : 'withheld';
-  const obstacle = grade.needsPerson
-    ? waitsFor
-    : score === undefined
-      ? 'scale'
-      : !holdsTeachersGrade(row, matchedRoster) || isSame(columns.grade, score)
-        ? undefined
-        : 'grade-kept';
+  const obstacleOf = (): NotEntered['why'] | undefined => {
+    if (grade.needsPerson) return grade.isInDoubt ? 'decision' : 'withheld';
+    if (hasOtherMaximum(grade, grades, matched)) return 'maxima';
+    if (score === undefined) return 'scale';
+    return holdsTeachersGrade(row, matchedRoster) && !isSame(columns.grade, score) ? 'grade-kept' : undefined;
+  };
+  const obstacle = obstacleOf();
   const feedback = legible(feedbackOf(grade, language));
   const comment = plainText(roster.platform === 'moodle' ? asHtml(feedback) : feedback);
   const isCommentFree = isFree(row, columns.feedback, matchedRoster) || isSame(columns.feedback, comment);
@@ -88,6 +87,16 @@ export function entryFor(
       .filter((cell) => cell !== '')
       .map(fingerprint),
   };
+}
+
+/** Whether a classmate is marked out of another maximum. On one scale, whoever was asked for less would then get more. */
+function hasOtherMaximum(
+  { max }: SubmissionGrade,
+  grades: readonly SubmissionGrade[],
+  { submissionsOf }: RosterMatch,
+): boolean {
+  const others = new Set(grades.filter((other) => other.max !== max).map(({ name }) => name));
+  return submissionsOf.values().some((names) => names.some((name) => others.has(name)));
 }
 
 /** What full marks are in the rows of a submission's students, as far as the roster has a scale. */

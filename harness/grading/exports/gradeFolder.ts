@@ -1,5 +1,5 @@
 /** Reads and writes the grading output folder. Every file is replaced atomically. */
-import { existsSync, readFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { withheldGroups } from '../../../reports/grade/withheld.ts';
 import { orElse } from '../../base/orElse.ts';
@@ -22,7 +22,7 @@ import { withEarlierSentences } from './earlierSentences.ts';
 import { entryFor, maximaOf, type Entry, type MatchedRoster } from './entries.ts';
 import type { ColumnChoice } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
-import { markChanges } from './markChanges.ts';
+import { losesMarks, markChanges } from './markChanges.ts';
 import { matchRoster } from './matchRoster.ts';
 import { withNotReturned } from './moodleFeedback.ts';
 import { writePages } from './pages.ts';
@@ -61,13 +61,15 @@ interface Output extends Pick<JobOptions, 'onProgress'> {
   readonly decisions?: Decisions | undefined;
   /** The whole class, if the gradebook may hold only a part. A name in a decision must be unique in all of it. */
   readonly classmates?: readonly NamedSubmission[];
+  /** The folder's gradebook as the command found it, if it has been written since. */
+  readonly replaced?: Gradebook | undefined;
 }
 
 /** Returns the gradebook as written, which includes the decisions, and the roster's names and part of the reconciliation. */
 export function writeGrades(
   out: string,
   marked: Gradebook,
-  { language, roster: given, decisions, classmates = [], onProgress }: Output,
+  { language, roster: given, decisions, classmates = [], replaced, onProgress }: Output,
 ): Gradebook {
   const roster = given && { ...given, entered: marked.entered };
   const ungraded = (marked.reconciliation?.ungraded ?? []).map((name) => ({ name }));
@@ -93,11 +95,17 @@ export function writeGrades(
   const gradebook = withNotReturned(roster === undefined ? named : withEntries(named, roster, language));
   const maxima = [...new Set(book.submissions.map(({ max }) => max))].sort((one, other) => one - other);
   if (maxima.length > 1) onProgress?.({ kind: 'maxima', maxima });
-  const keptCsv = replaceCsv(out, gradesCsv(gradebook.submissions, language, roster));
   // A merge replaces a gradebook that cannot be read.
-  const stored = orElse(() => readGradebook(out), undefined);
+  const stored = replaced ?? orElse(() => readGradebook(out), undefined);
+  const isLoss = stored === undefined ? existsSync(join(out, gradebookName)) : losesMarks(stored, gradebook);
+  const keptMarks = isLoss ? keepMarks(out, stored) : undefined;
+  const keptCsv = replaceCsv(out, gradesCsv(gradebook.submissions, language, roster));
   const changes = markChanges(stored, gradebook.submissions);
-  const remarks = { ...(keptCsv !== undefined && { keptCsv }), ...(changes.length > 0 && { changes }) };
+  const remarks = {
+    ...(keptMarks && { keptMarks }),
+    ...(keptCsv !== undefined && { keptCsv }),
+    ...(changes.length > 0 && { changes }),
+  };
   const { reconciliation } = gradebook;
   const written = reconciliation
     ? { ...gradebook, reconciliation: { ...reconciliation, ...remarks } }
@@ -107,8 +115,21 @@ export function writeGrades(
   return written;
 }
 
-export function writeGradebook(out: string, book: Gradebook): void {
-  writeAtomically(join(out, gradebookName), `${JSON.stringify(book, null, 2)}\n`);
+/** Copies the gradebook and grades.csv, and returns the names of the copies. They lie beside the originals, so their paths stay right. */
+function keepMarks(out: string, stored: Gradebook | undefined): readonly string[] {
+  for (let number = 1; ; number++) {
+    const [book, csv] = [`gradebook.previous-${number}.json`, `grades.previous-${number}.csv`];
+    if (existsSync(join(out, book)) || existsSync(join(out, csv))) continue;
+    if (stored === undefined) copyFileSync(join(out, gradebookName), join(out, book));
+    else writeGradebook(out, stored, book);
+    if (!existsSync(join(out, 'grades.csv'))) return [book];
+    copyFileSync(join(out, 'grades.csv'), join(out, csv));
+    return [book, csv];
+  }
+}
+
+export function writeGradebook(out: string, book: Gradebook, name: string = gradebookName): void {
+  writeAtomically(join(out, name), `${JSON.stringify(book, null, 2)}\n`);
 }
 
 /** Adds the groups of submissions that the teacher has to look at, in place of the remarks from an earlier writing. */
@@ -124,6 +145,7 @@ function withGroups(book: Gradebook): Gradebook {
     unequal: _unequal,
     versions: _versions,
     keptCsv: _keptCsv,
+    keptMarks: _keptMarks,
     changes: _changes,
     ...counts
   } = book.reconciliation;

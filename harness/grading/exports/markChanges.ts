@@ -17,6 +17,21 @@ export function markChanges(
   });
 }
 
+/** Whether a mark of `stored` is lower in `book`, or is no longer there: in the gradebook, or in its column of the class list. */
+export function losesMarks(stored: Gradebook, book: Gradebook): boolean {
+  const columnOf = ({ reconciliation }: Gradebook): string | undefined =>
+    reconciliation?.roster?.scale?.column;
+  return stored.submissions.some((grade) => {
+    const before = asEntered(grade, stored);
+    const after = book.submissions.find(({ name }) => name === before.name);
+    if (after === undefined || (after.needsPerson && !before.needsPerson)) return true;
+    if (after.score < before.score || after.score * before.max < before.score * after.max) return true;
+    if (before.entered === undefined) return false;
+    if (after.entered === undefined || after.entered.mark < before.entered.mark) return true;
+    return after.student !== before.student || columnOf(book) !== columnOf(stored);
+  });
+}
+
 /** A gradebook without a language is of a release that did not store what it entered, and that rounded with `toFixed`. */
 function asEntered(grade: SubmissionGrade, { language, reconciliation }: Gradebook): SubmissionGrade {
   const { scale, notEntered = [] } = reconciliation?.roster ?? {};

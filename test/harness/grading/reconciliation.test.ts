@@ -76,7 +76,7 @@ describe('no grade is lost', () => {
     await gradeShard(2);
     assert.equal(namesIn(await merge('1', '2')), 'ana,bo,cy');
     const released = 'test/harness/grading/released/custom';
-    const merged = await mergeGrades({ folders: [released], out: at('merged') });
+    const merged = await mergeGrades({ folders: [released], out: at('other') });
     assert.deepEqual(merged.submissions, readGradebook(released)?.submissions);
   });
 

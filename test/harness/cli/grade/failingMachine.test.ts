@@ -64,6 +64,8 @@ describe('a failure of the grading machine withholds the grade', () => {
       mkdirSync(files, { recursive: true });
       return `mount -t tmpfs -o size=4k full '${files}'`;
     });
+    // The mount points are then those of an interrupted grading.
+    writeFileSync(at('out', 'journal.jsonl'), '');
     const reasons = reasonsAfter(mounts.join(' && '), at('ana.zip'), at('bo.tar'), '--unsafe-no-sandbox');
     assert.equal(reasons.filter((reason) => reason.includes('ENOSPC')).length, 2, reasons.join('\n'));
   });
