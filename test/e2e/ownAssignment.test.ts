@@ -28,7 +28,7 @@ describe("the page on a teacher's own assignment", () => {
     needs(this, missingProgram('python3'));
     const outputs = [];
     for (const line of blocksIn('sh').join('').trim().split('\n')) {
-      const [command, out = 'grades'] = line.replace('npx --no-install ordeal ', '').split(' --out ');
+      const [command, out] = line.replace('npx --no-install ordeal ', '').split(' --out ');
       const { code, stdout, stderr } = await runCommand([
         ...command.split(' '),
         '--out',
@@ -40,14 +40,14 @@ describe("the page on a teacher's own assignment", () => {
     assert.match(outputs[1], /10 of 10/);
     assert.match(outputs[0], /ana.*10 of 10[^]*ben.*6 of 10/);
 
-    const handedOut = readdirSync(join(folder(), 'handout'));
+    const handedOut = readdirSync(join(folder(), 'queue-handout'));
     const candidates = ['course.py', 'tests.mjs', 'hidden.mjs', 'solution'];
     assert.deepEqual(
       candidates.filter((name) => handedOut.includes(name)),
       ['course.py', 'tests.mjs'],
     );
 
-    const report = readFileSync(join(folder(), 'grades/submissions/ben/report.html'), 'utf8');
+    const report = readFileSync(join(folder(), 'queue-grades/submissions/ben/report.html'), 'utf8');
     for (const line of blocksIn('')[0].trim().split('\n'))
       assert(report.includes(line.replaceAll(/^Step \d: |\.$/g, '').replaceAll('"', '&quot;')), line);
     assert.match(report, /<svg[^]*POST \/add → 201[^]*--test tests\.mjs:survivesRestart/);
