@@ -341,7 +341,7 @@ function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly str
 
 /** The code that may use files, sockets, processes and clocks. */
 const doesIo =
-  /^(nodes\/host|harness\/(wire|runtime\/[^/]+|guests|targets|engine|check|campaign(?!\/(?:trials|session))|init|store|bench|selfbench|playground\/browser|build|cli))\/|^harness\/(workerMain|runtime\/platform|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/(contentHash|missingPackages)|toolchain\/(identify|toolchain)|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
+  /^(nodes\/host|harness\/(wire|runtime\/[^/]+|guests|targets|engine|check|campaign(?!\/(?:trials|session))|init|store|bench|selfbench|playground\/browser|build|cli))\/|^harness\/(workerMain|runtime\/(platform|temporaryFolder)|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/(contentHash|missingPackages)|toolchain\/(identify|toolchain)|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {

@@ -2,10 +2,11 @@
  * Says what a grading would do, by taking its steps up to the first trial. Runs no student's code, and leaves the
  * output folder as it is.
  */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { textIn, type Reconciliation, type ToolVersion } from '../contract/grading.ts';
 import { localized } from '../contract/messages/index.ts';
+import { withTemporaryFolder } from '../runtime/temporaryFolder.ts';
 import { requireWorkingMachine } from './blame/probe.ts';
 import { declaredDoubt } from './blame/versions.ts';
 import { holdsTeachersGrade } from './exports/entries.ts';
@@ -66,15 +67,14 @@ export interface Obstacle {
   readonly items: readonly string[];
 }
 
-/** Throws UsageError where the grading would. */
+/** Throws UsageError or Interrupted where the grading would. */
 export async function dryRun(options: GradeOptions): Promise<DryRun> {
   const { only, shard, language = 'en' } = options;
   const capacity = capacityFor(options.jobs);
   const { rubric, sandbox } = setUp(options);
   const out = resolve(options.out ?? 'grades');
   await requireSameAssignment(out, rubric, sandbox.options, options);
-  const scratch = scratchNear(out);
-  try {
+  return withTemporaryFolder(scratchPrefixNear(out), async (scratch) => {
     const survey = await surveyClass({ out, scratch }, rubric, options);
     const { pending } = await prepareClass(survey, scratch, rubric, sandbox.options, options);
     if (pending.some(executesOwnFile)) requireWorkingMachine(dirname(scratch), { executes: true });
@@ -103,20 +103,18 @@ export async function dryRun(options: GradeOptions): Promise<DryRun> {
       jobs: capacity.jobs,
       estimatedSeconds: Math.round(estimateFor(pending, capacity)),
     };
-  } finally {
-    rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
-  }
+  });
 }
 
 /**
- * A new hidden folder in `out`, or in the nearest folder above it that exists. Programs that are unpacked there have
+ * Names a hidden folder in `out`, or in the nearest folder above it that exists. Programs that are unpacked there have
  * the same disk and the same `node_modules` above them as in a grading. Throws UsageError.
  */
-function scratchNear(out: string): string {
+function scratchPrefixNear(out: string): string {
   let parent = out;
   while (!existsSync(parent)) parent = dirname(parent);
   requireWorkingMachine(parent);
-  return mkdtempSync(join(parent, '.ordeal-dry-run-'));
+  return join(parent, '.ordeal-dry-run-');
 }
 
 function previewOf(

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { headline, visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
-import { UsageError } from '../contract/exit.ts';
+import { Interrupted, UsageError } from '../contract/exit.ts';
 import { textIn, type Gradebook, type Rubric, type SubmissionGrade } from '../contract/grading.ts';
 import { message } from '../contract/messages/index.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
@@ -95,7 +95,7 @@ export interface GradeOptions extends JobOptions, RosterOptions {
   readonly out?: string;
 }
 
-/** If `signal` aborts, the gradebook holds only the completed submissions. Throws UsageError. */
+/** If `signal` aborts, the gradebook holds only the completed submissions. Throws UsageError, or Interrupted before any trial. */
 export async function grade(options: GradeOptions): Promise<Gradebook> {
   const { rubric, sandbox } = setUp(options);
   requireWorkingMachine(makeGradeFolder(options.out ?? 'grades'));
@@ -104,6 +104,16 @@ export async function grade(options: GradeOptions): Promise<Gradebook> {
     claimFolder(out);
     return gradeInto(out, rubric, sandbox, options);
   });
+}
+
+/** The grades of `grade`, or none if it is interrupted before any trial. Throws UsageError. */
+export async function completedGrades(options: GradeOptions): Promise<readonly SubmissionGrade[]> {
+  try {
+    return (await grade(options)).submissions;
+  } catch (error) {
+    if (error instanceof Interrupted) return [];
+    throw error;
+  }
 }
 
 /** The first step of a grading and of its dry run, before any file is written. Throws UsageError. */
@@ -140,12 +150,18 @@ export async function surveyClass(
   rubric: Rubric | undefined,
   options: GradeOptions,
 ): Promise<Survey> {
-  const { only, shard, forGradescope = false, onProgress } = options;
+  const { only, shard, forGradescope = false, onProgress, signal } = options;
   const toolchain = new Toolchain(rubric, options.unsafeNoSandbox !== true);
   toolchain.requireStated();
   const teacher = rubric && (await stageTeacherFiles(rubric, rubricFolder(options.rubric), scratch));
   const layout = layoutFor(rubric, teacher?.overlay);
-  const all = await findSubmissions(options.submissions, { layout, out, scratch, single: forGradescope });
+  const all = await findSubmissions(options.submissions, {
+    layout,
+    out,
+    scratch,
+    single: forGradescope,
+    signal,
+  });
   const found = rubric && teacher ? withoutTeachersFolders(all, rubric, teacher) : all;
   const { submissions } = found;
   const descriptions = descriptionsFor(submissions, rubric, teacher, options);
@@ -218,6 +234,7 @@ export async function prepareClass(
         networkOf(isolation),
         submissions,
         teacher,
+        options.signal,
       );
       prepared.push((await descriptions?.describe(one, scratch)) ?? one);
     }

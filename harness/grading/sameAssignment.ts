@@ -21,6 +21,7 @@ interface Settings {
   readonly forGradescope?: boolean;
   readonly ownsOut?: boolean;
   readonly out?: string;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Throws UsageError if `out` has the results of another assignment. Writes nothing there. */
@@ -38,11 +39,25 @@ export async function requireSameAssignment(
     const teacher = rubric && (await stageTeacherFiles(rubric, rubricFolder(options.rubric), scratch));
     const layout = layoutFor(rubric, teacher?.overlay);
     const single = options.forGradescope === true;
-    const { submissions } = await findSubmissions(options.submissions, { layout, out, scratch, single });
+    const { submissions } = await findSubmissions(options.submissions, {
+      layout,
+      out,
+      scratch,
+      single,
+      signal: options.signal,
+    });
     const prepared: PreparedSubmission[] = [];
     for (const source of submissions)
       prepared.push(
-        await prepareSubmission(source, rubric, scratch, networkOf(isolation), submissions, teacher),
+        await prepareSubmission(
+          source,
+          rubric,
+          scratch,
+          networkOf(isolation),
+          submissions,
+          teacher,
+          options.signal,
+        ),
       );
     return assignmentFor(rubric, submissions, prepared, options);
   });

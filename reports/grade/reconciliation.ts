@@ -10,7 +10,7 @@ import type { FinalScore, NotEntered } from '../../harness/contract/enteredMark.
 import type { Gradebook, SubmissionGrade } from '../../harness/contract/grading.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import { plural } from '../data/format.ts';
-import { legible, visible } from '../data/text.ts';
+import { headline, legible, visible } from '../data/text.ts';
 import { decisionsOf, enteredText } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 import { wasSearchCutShort } from './itemEvidence.ts';
@@ -38,6 +38,7 @@ type List =
   | 'skipped'
   | 'beside'
   | 'ungraded'
+  | 'unreadable'
   | 'neverRan'
   | 'cutShort'
   | 'dropped'
@@ -75,6 +76,7 @@ const english: Words = {
     skipped: 'Skipped (not submissions)',
     beside: 'Handed in, but not graded',
     ungraded: 'Not graded yet',
+    unreadable: 'No points, because the files cannot be used',
     neverRan: 'No points, because the program does not build or start',
     cutShort: 'The mark may be too high, because the search was cut short (the report says why)',
     dropped: 'Earlier grades removed, because their submissions were not in this grading',
@@ -111,6 +113,7 @@ const spanish: Words = {
     skipped: 'Omitidos (no son entregas)',
     beside: 'Entregados, pero no calificados',
     ungraded: 'Aún sin calificar',
+    unreadable: 'Sin puntos, porque no se pueden usar los archivos',
     neverRan: 'Sin puntos, porque el programa no compila o no arranca',
     cutShort:
       'La nota puede ser demasiado alta, porque la búsqueda no se completó (el informe indica por qué)',
@@ -134,9 +137,15 @@ const spanish: Words = {
 
 const nameLengthMax = 200;
 
+/** Files that could not be read have no hash. */
+function unreadableText({ name, hash, problem }: SubmissionGrade, language: string): readonly string[] {
+  if (hash !== '' || problem === undefined) return [];
+  return [`${name} (${headline(localized(problem, language).explanation)})`];
+}
+
 /** An undeclared module is named, since it may be one that the course provides and this machine lacks. */
-function neverRanText({ name, problem }: SubmissionGrade): readonly string[] {
-  if (problem?.kind !== 'build' && problem?.kind !== 'start') return [];
+function neverRanText({ name, hash, problem }: SubmissionGrade): readonly string[] {
+  if (hash === '' || (problem?.kind !== 'build' && problem?.kind !== 'start')) return [];
   const [, module] = /No module named '([\w.]+)'/.exec(problem.explanation) ?? [];
   return [module === undefined ? name : `${name} (import ${module})`];
 }
@@ -193,9 +202,11 @@ export function accountOf(book: Gradebook, language: string): Account {
   const { files, leftOver = [], ungraded = [], dropped = [], roster } = reconciliation ?? {};
   const notEntered = (wanted: NotEntered['why']): readonly string[] =>
     (roster?.notEntered ?? []).flatMap(({ student, why }) => (why === wanted ? [student] : []));
+  const undecided = submissions.filter((grade) => !hasDecision(grade));
   const lists: Readonly<Record<List, readonly string[]>> = {
     ungraded,
-    neverRan: submissions.filter((grade) => !hasDecision(grade)).flatMap(neverRanText),
+    unreadable: undecided.flatMap((grade) => unreadableText(grade, language)),
+    neverRan: undecided.flatMap(neverRanText),
     cutShort: submissions
       .filter((grade) => grade.decision === undefined && undecidedItems(grade).some(wasSearchCutShort))
       .map(({ name }) => name),

@@ -7,7 +7,7 @@ import { choose } from '../../text/choice.ts';
 import type { Family, Style } from '../catalogue/family.ts';
 import { families } from '../catalogue/index.ts';
 import { variantManifest, writeVariant, type Variant } from '../catalogue/variant.ts';
-import { grade } from '../grade.ts';
+import { completedGrades } from '../grade.ts';
 import type { GradingProgress, JobOptions } from '../jobs.ts';
 import { missingPackages } from '../submissions/missingPackages.ts';
 import { rulesFor } from '../trials/plan.ts';
@@ -73,7 +73,7 @@ export async function gradeFolders(
   const file = join(out, 'rubric', 'rubric.json');
   mkdirSync(join(out, 'rubric'), { recursive: true });
   writeFileSync(file, JSON.stringify(rubric, null, 2));
-  const { submissions } = await grade({
+  return completedGrades({
     ...options,
     submissions: folders,
     rubric: file,
@@ -81,7 +81,6 @@ export async function gradeFolders(
     ownsOut: true,
     unsafeNoSandbox: whyNoSandbox() !== null,
   });
-  return submissions;
 }
 
 export async function gradeStyles(

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SubmissionGrade } from '../../contract/grading.ts';
 import { whyNoSandbox } from '../../runtime/netns/machine.ts';
 import { unitPrograms, writeUnitProgram, type UnitProgram } from '../catalogue/unitPrograms.ts';
-import { grade, type GradeOptions } from '../grade.ts';
+import { completedGrades, type GradeOptions } from '../grade.ts';
 import type { JobOptions } from '../jobs.ts';
 import { loadRubric, locateRubric } from '../rubrics/select.ts';
 import { lostItems } from './gradeStyles.ts';
@@ -96,7 +96,7 @@ export async function gradePrograms(
   { jobs, signal, onProgress, untilLoss }: JobOptions & Pick<GradeOptions, 'untilLoss'>,
 ): Promise<readonly SubmissionGrade[]> {
   if (signal?.aborted === true) return [];
-  const { submissions } = await grade({
+  return completedGrades({
     submissions: programs.map((program) => writeUnitProgram(unit, program, join(out, 'programs'))),
     rubric: unit,
     out: join(out, 'grades'),
@@ -107,7 +107,6 @@ export async function gradePrograms(
     signal,
     onProgress,
   });
-  return submissions;
 }
 
 export function withheldIds({ items }: SubmissionGrade): readonly string[] {

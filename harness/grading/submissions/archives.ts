@@ -4,9 +4,11 @@ import { basename, dirname, join, relative } from 'node:path';
 import { message, phrase, phraseOfError } from '../../contract/messages/index.ts';
 import { ignoredName, searchFolder, searchPaths } from '../../targets/submission/programSearch.ts';
 import { isMachineError } from '../machineFailure.ts';
+import { indexOf, type Reading } from './archiveIndex.ts';
 import { archiveExtension } from './folders.ts';
 import type { Layout } from './layout.ts';
-import { BadArchive, pathsInArchive, unpack, type Limits } from './unpack.ts';
+import { BadFiles, TooLarge } from './limits.ts';
+import { unpack } from './unpack.ts';
 
 /** What the list of an archive's files shows. */
 export interface Listing {
@@ -21,33 +23,41 @@ export interface Listing {
 /** How often an archive may be packed into another. Some archives contain themselves. */
 const nestingMax = 4;
 
-/** A damaged archive lists nothing. */
-export async function listingOf(archive: string, { markers }: Layout): Promise<Listing> {
-  try {
-    const paths = await pathsInArchive(archive);
-    const { programs, otherFiles } = searchPaths(paths, markers);
-    const names = paths
-      .map((path) => path.split('/').filter((name) => name !== '' && name !== '.'))
-      .filter((parts) => !parts.some((name) => ignoredName.test(name)))
-      .flat();
-    return {
-      programs: programs.length,
-      hasArchives: otherFiles.some((file) => archiveExtension.test(file)),
-      names: new Set(names.map((name) => name.toLowerCase())),
-    };
-  } catch (error) {
+/** A damaged archive lists nothing, and one that is too large only the programs before the excess. */
+export async function listingOf(
+  archive: string,
+  { markers }: Layout,
+  signal?: AbortSignal,
+): Promise<Listing> {
+  const { paths, failure } = await indexOf(archive, { signal });
+  const { programs, otherFiles } = searchPaths(paths, markers);
+  if (failure !== undefined) {
     // What the machine cannot read may be the program. It is withheld when it is unpacked.
-    return { programs: Number(isMachineError(error)), hasArchives: false, names: new Set() };
+    const count = failure instanceof TooLarge ? programs.length : Number(isMachineError(failure));
+    return { programs: count, hasArchives: false, names: new Set() };
   }
+  const names = paths
+    .map((path) => path.split('/').filter((name) => name !== '' && name !== '.'))
+    .filter((parts) => !parts.some((name) => ignoredName.test(name)))
+    .flat();
+  return {
+    programs: programs.length,
+    hasArchives: otherFiles.some((file) => archiveExtension.test(file)),
+    names: new Set(names.map((name) => name.toLowerCase())),
+  };
 }
 
 /** The archives outside the folder's programs that may hold a program. */
-export async function innerArchives(folder: string, layout: Layout): Promise<readonly string[]> {
+export async function innerArchives(
+  folder: string,
+  layout: Layout,
+  signal?: AbortSignal,
+): Promise<readonly string[]> {
   const { programs, otherFiles } = searchFolder(folder, layout.markers);
   const promising: string[] = [];
   const unreadable: string[] = [];
   for (const archive of otherFiles.filter((file) => archiveExtension.test(file))) {
-    const listing = await listingOf(archive, layout);
+    const listing = await listingOf(archive, layout, signal);
     if (listing.programs > 0 || listing.hasArchives) promising.push(archive);
     else if (listing.names.size === 0) unreadable.push(archive);
   }
@@ -56,18 +66,18 @@ export async function innerArchives(folder: string, layout: Layout): Promise<rea
 }
 
 /** Replaces each inner archive with a folder of its contents. `folder` is the grader's own copy. Throws as `unpack` does. */
-export async function openInnerArchives(folder: string, layout: Layout, limits: Limits): Promise<void> {
+export async function openInnerArchives(folder: string, layout: Layout, reading: Reading): Promise<void> {
   for (let depth = 0; ; depth++) {
-    const archives = await innerArchives(folder, layout);
+    const archives = await innerArchives(folder, layout, reading.signal);
     if (archives.length === 0) return;
     for (const archive of archives) {
       try {
-        if (depth === nestingMax) throw new BadArchive(message('archives-too-deep'));
-        await replaceWithFolder(archive, limits);
+        if (depth === nestingMax) throw new BadFiles(message('archives-too-deep'));
+        await replaceWithFolder(archive, reading);
       } catch (error) {
-        if (!(error instanceof BadArchive)) throw error;
+        if (!(error instanceof BadFiles)) throw error;
         if (searchFolder(folder, layout.markers).programs.length === 0)
-          throw new BadArchive(phrase`${relative(folder, archive)}: ${phraseOfError(error)}`);
+          throw new BadFiles(phrase`${relative(folder, archive)}: ${phraseOfError(error)}`);
         // An archive that cannot be opened is no rival to a program that is there.
         rmSync(archive);
       }
@@ -75,9 +85,9 @@ export async function openInnerArchives(folder: string, layout: Layout, limits: 
   }
 }
 
-async function replaceWithFolder(archive: string, limits: Limits): Promise<void> {
+async function replaceWithFolder(archive: string, reading: Reading): Promise<void> {
   const target = newFolder(join(dirname(archive), stemOf(basename(archive))));
-  await unpack(archive, target, limits).catch((error: unknown) => {
+  await unpack(archive, target, reading).catch((error: unknown) => {
     rmSync(target, { recursive: true, force: true });
     throw error;
   });

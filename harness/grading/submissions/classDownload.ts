@@ -11,13 +11,15 @@ import type { LeftOver } from '../../contract/grading.ts';
 import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { compareNames } from '../../text/nameOrder.ts';
 import { isMachineError } from '../machineFailure.ts';
+import { indexOf, type ArchiveIndex } from './archiveIndex.ts';
 import { listingOf, stemOf } from './archives.ts';
 import { discoverSubmissions, isClass, withUniqueNames, type SubmissionSource } from './discover.ts';
 import { archiveExtension, isFolder, withoutWrappers } from './folders.ts';
-import { isExport, metadataName, submittersByPath } from './gradescopeExport.ts';
+import { isExport, isInWrappedExport, metadataName, submittersByPath } from './gradescopeExport.ts';
 import { entriesIn, isDownload, isEntry, type Layout } from './layout.ts';
+import { BadFiles } from './limits.ts';
 import { platformName } from './platformNames.ts';
-import { BadArchive, pathsInArchive, unpack } from './unpack.ts';
+import { unpack } from './unpack.ts';
 import { holdsOneProgram, programsInFiles, programsInFolder, type Found } from './uploads.ts';
 
 export interface FoundClass {
@@ -35,9 +37,10 @@ export interface Search {
   readonly scratch?: string;
   /** Every path is one submission, regardless of its contents. */
   readonly single?: boolean;
+  readonly signal?: AbortSignal | undefined;
 }
 
-/** Throws UsageError, or HarnessError if the machine cannot open an archive of the class. */
+/** Throws UsageError, Interrupted, or HarnessError if the machine cannot open an archive of the class. */
 export async function findSubmissions(paths: readonly string[], search: Search): Promise<FoundClass> {
   const given = [...new Set(paths.map((path) => resolve(path)))];
   const [only, other] = given;
@@ -45,25 +48,41 @@ export async function findSubmissions(paths: readonly string[], search: Search):
   const opened = isOnlyPath && search.single !== true ? [(await openIfClass(only, search)) ?? only] : given;
   const all = await findAmong(opened, search, isOnlyPath);
   const leftOver = all.flatMap((found) => found.leftOver);
+  const submissions = all.flatMap((found) => found.submissions);
+  const [sole, classmate] = submissions;
+  // What cannot be read of the only archive may be the rest of a class.
+  if (sole !== undefined && classmate === undefined && search.single !== true && mayBeClass(sole))
+    requireWhole(sole.path, await indexOf(sole.path, search));
   return {
-    submissions: withUniqueNames(
-      all.flatMap(({ submissions }) => submissions),
-      systemName() !== 'Linux',
-    ),
+    submissions: withUniqueNames(submissions, systemName() !== 'Linux'),
     leftOver: leftOver.sort((one, next) => compareNames(one.name, next.name)),
     files: all.reduce((sum, { used }) => sum + used, leftOver.length),
   };
 }
 
+/** What a student uploaded to a platform never is. */
+function mayBeClass({ name, isArchive, submitters }: SubmissionSource): boolean {
+  return isArchive && submitters === undefined && platformName(name) === undefined;
+}
+
+/** Throws UsageError, or HarnessError if the machine is at fault. */
+function requireWhole(path: string, { failure, isWhole }: ArchiveIndex): void {
+  if (isWhole) return;
+  const error = failure === undefined ? message('archive-cut-short') : phraseOfError(failure);
+  throw isMachineError(failure)
+    ? new HarnessError(message('cannot-unpack-class', { path, error }))
+    : new UsageError(message('class-not-whole', { path, error }));
+}
+
 async function findAmong(paths: readonly string[], search: Search, isOnlyPath: boolean): Promise<Found[]> {
-  const { layout, out, single = false } = search;
+  const { layout, out, single = false, signal } = search;
   const named = !single && isDownload(paths, layout) ? paths.filter(isUpload) : [];
   const uploads = isCourseNumbering(named) ? [] : named;
   const metadata = isExport(paths) ? paths.filter((path) => basename(path) === metadataName) : [];
   const others = paths.filter((path) => !uploads.includes(path) && !metadata.includes(path));
   const { submissions, skipped } = discoverSubmissions(others, layout, { single, isOnlyPath, out });
   const all = [
-    ...(await findByStudent(uploads, layout)),
+    ...(await findByStudent(uploads, search)),
     { submissions: [], leftOver: skipped.map((path) => ({ name: basename(path) })), used: metadata.length },
   ];
   const exported = submittersByPath(submissions.map(({ path }) => path));
@@ -77,6 +96,7 @@ async function findAmong(paths: readonly string[], search: Search, isOnlyPath: b
     const found = await programsInFolder(
       submitters === undefined ? source : { ...source, submitters },
       layout,
+      signal,
     );
     all.push(single ? firstOf(found) : found);
   }
@@ -113,7 +133,10 @@ function isUpload(path: string): boolean {
   return platform === 'moodle' || (platform === 'canvas' && !isFolder(path));
 }
 
-async function findByStudent(uploads: readonly string[], layout: Layout): Promise<readonly Found[]> {
+async function findByStudent(
+  uploads: readonly string[],
+  { layout, signal }: Search,
+): Promise<readonly Found[]> {
   const byStudent = new Map<string, string[]>();
   for (const path of uploads) {
     const key = join(dirname(path), platformName(basename(path))?.prefix ?? '');
@@ -124,11 +147,15 @@ async function findByStudent(uploads: readonly string[], layout: Layout): Promis
     const owner = basename(key);
     const folder = paths.find((path) => /_assignsubmission_file_?$/.test(path) && isFolder(path));
     if (folder === undefined) {
-      all.push(await programsInFiles(owner, paths, layout));
+      all.push(await programsInFiles(owner, paths, layout, signal));
       continue;
     }
     const leftOver = paths.filter((path) => path !== folder).map((path) => ({ name: basename(path), owner }));
-    const found = await programsInFolder({ name: basename(folder), path: folder, isArchive: false }, layout);
+    const found = await programsInFolder(
+      { name: basename(folder), path: folder, isArchive: false },
+      layout,
+      signal,
+    );
     all.push({ ...found, leftOver: [...found.leftOver, ...leftOver] });
   }
   return all;
@@ -144,49 +171,53 @@ async function downloadAt(
   if (!isArchive) return isDownload(entriesIn(path), layout) ? path : undefined;
   // Bounds the nesting of archives.
   if (path.startsWith(join(scratch, 'downloads'))) return undefined;
-  // An unreadable archive is reported later, as a problem with that submission.
-  const inside = await pathsInArchive(path).catch((): readonly string[] => []);
+  // An unreadable archive is reported later, as a problem with that submission, unless it starts like a download.
+  const index = await indexOf(path, search);
+  const inside = index.paths;
   const top = new Set(inside.map((inner) => /^(?:\.\/)?([^/]*\/?)/.exec(inner)?.[1] ?? ''));
   const entries = [...top].filter((entry) => entry !== '' && isEntry(basename(entry)));
   const paths = entries.map((entry) => join(path, entry));
   // Gradescope's archive has one folder around everything.
-  const isWrappedExport = entries.length === 1 && inside.includes(`${entries[0]}${metadataName}`);
+  const isWrappedExport =
+    entries.length === 1 &&
+    (index.isWhole ? inside.includes(`${entries[0]}${metadataName}`) : inside.some(isInWrappedExport));
   if (!isWrappedExport && !isDownload(paths, layout)) return undefined;
-  return unpackClass(path, scratch).catch((error: unknown) => {
-    if (!(error instanceof BadArchive)) throw error;
+  requireWhole(path, index);
+  return unpackClass(path, search).catch((error: unknown) => {
+    if (!(error instanceof BadFiles)) throw error;
     throw new UsageError(message('unpack-yourself', { path, error: phraseOfError(error) }));
   });
 }
 
 /** An archive that is the only path may be a compressed folder of submissions. Returns that folder. */
-async function openIfClass(
-  path: string,
-  { layout, out, scratch = out }: Search,
-): Promise<string | undefined> {
+async function openIfClass(path: string, search: Search): Promise<string | undefined> {
+  const { layout, signal } = search;
   if (!archiveExtension.test(path) || isFolder(path) || platformName(basename(path)) !== undefined)
     return undefined;
+  requireWhole(path, await indexOf(path, search));
   try {
-    const folder = await unpackClass(path, scratch);
+    const folder = await unpackClass(path, search);
     const inner = withoutWrappers(folder);
     const found = [folder, inner].find((candidate) => isDownload(entriesIn(candidate), layout));
     if (found !== undefined || isClass(inner, layout)) return found ?? inner;
   } catch (error) {
+    const listing = await listingOf(path, layout, signal);
     // A single program is withheld if unpacking fails again. A class must not be mistaken for one.
-    if (!(error instanceof BadArchive) && !(await holdsOneProgram(path, layout))) throw error;
-    const { programs, hasArchives } = await listingOf(path, layout);
+    if (!(error instanceof BadFiles) && !holdsOneProgram(listing)) throw error;
+    const { programs, hasArchives } = listing;
     // One student hands in as many programs as the rubric names, or one.
     if (hasArchives || programs > Math.max(1, layout.programs.length))
       throw new UsageError(message('unpack-yourself', { path, error: phraseOfError(error) }));
   }
-  rmSync(folderFor(path, scratch), { recursive: true, force: true });
+  rmSync(folderFor(path, search), { recursive: true, force: true });
   return undefined;
 }
 
-/** Throws BadArchive, UnsupportedArchive or HarnessError. */
-async function unpackClass(path: string, scratch: string): Promise<string> {
-  const folder = folderFor(path, scratch);
+/** Throws BadFiles, UnsupportedArchive, Interrupted or HarnessError. */
+async function unpackClass(path: string, search: Search): Promise<string> {
+  const folder = folderFor(path, search);
   rmSync(folder, { recursive: true, force: true });
-  await unpack(path, folder).catch((error: unknown) => {
+  await unpack(path, folder, search).catch((error: unknown) => {
     rmSync(folder, { recursive: true, force: true });
     throw isMachineError(error)
       ? new HarnessError(message('cannot-unpack-class', { path, error: phraseOfError(error) }))
@@ -195,6 +226,6 @@ async function unpackClass(path: string, scratch: string): Promise<string> {
   return folder;
 }
 
-function folderFor(archive: string, scratch: string): string {
+function folderFor(archive: string, { out, scratch = out }: Search): string {
   return join(scratch, 'downloads', createHash('sha256').update(archive).digest('hex').slice(0, 8));
 }

@@ -22,6 +22,11 @@ export function isExport(paths: readonly string[]): boolean {
   return names.includes(metadataName) && names.some((name) => folderName.test(name));
 }
 
+/** Whether a path inside an archive leads through the folder that Gradescope puts around an export. */
+export function isInWrappedExport(path: string): boolean {
+  return /^(\.\/)?assignment_\d+_export\//.test(path);
+}
+
 /** Whether the path is one submission of an export. */
 export function isExported(path: string): boolean {
   return folderName.test(basename(path)) && isFile(join(dirname(path), metadataName));

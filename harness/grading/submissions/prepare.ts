@@ -4,14 +4,15 @@ import { dirname, join } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { closest } from '../../base/closest.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import { UsageError } from '../../contract/exit.ts';
+import { Interrupted, UsageError } from '../../contract/exit.ts';
 import type { Cause } from '../../contract/cause.ts';
 import type { Omission, Rubric, Text } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOfError, rewritten, type Phrase } from '../../contract/messages/index.ts';
 import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
+import type { Reading } from './archiveIndex.ts';
 import { innerArchives, openInnerArchives } from './archives.ts';
 import { linkToClassmate } from './classmateLinks.ts';
-import { hashFolder } from './contentHash.ts';
+import { hashUnlessAborted } from './contentHash.ts';
 import type { Part, SubmissionSource } from './discover.ts';
 import { causeOfError } from '../blame/blame.ts';
 import { isMachineError } from '../machineFailure.ts';
@@ -19,10 +20,11 @@ import { defaultRubric } from '../rubrics/select.ts';
 import { programsOf } from '../trials/plan.ts';
 import { namesIn, withoutWrappers } from './folders.ts';
 import type { Layout } from './layout.ts';
+import { BadFiles, Limits, requireWithinLimits } from './limits.ts';
 import { linkMisspelledFiles } from './misspelledFiles.ts';
 import { layoutFor, programFiles, programFolder, SeveralPrograms } from './program.ts';
 import { replacementsIn, type Replacement } from './replacedWork.ts';
-import { BadArchive, Limits, unpack, UnsupportedArchive } from './unpack.ts';
+import { unpack, UnsupportedArchive } from './unpack.ts';
 import { packedCode } from './uploads.ts';
 import { overlaid, type LocatedSubmission } from './overlaid.ts';
 import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
@@ -50,6 +52,7 @@ export interface PreparedSubmission {
   readonly model?: string;
 }
 
+/** Throws only Interrupted. */
 export async function prepareSubmission(
   source: SubmissionSource,
   given: Rubric | undefined,
@@ -57,6 +60,7 @@ export async function prepareSubmission(
   network: NetworkKind = 'links',
   classmates: readonly SubmissionSource[] = [],
   teacher?: TeacherFiles,
+  signal?: AbortSignal,
 ): Promise<PreparedSubmission> {
   const { name } = source;
   let folder = source.path;
@@ -72,23 +76,24 @@ export async function prepareSubmission(
   const link = linkToClassmate(source, classmates);
   if (link !== undefined) return withheldFor(link);
   try {
-    folder = await folderOf(source, out, given, layoutFor(given, teacher?.overlay));
+    folder = await folderOf(source, out, given, layoutFor(given, teacher?.overlay), signal);
     const packedLink = source.isArchive
       ? linkToClassmate({ ...source, path: folder }, classmates)
       : undefined;
     if (packedLink !== undefined) return withheldFor(packedLink);
-    hash = hashFolder(folder);
+    hash = await hashUnlessAborted(folder, signal);
     if (given === undefined) return { name, folder, hash, ...defaultRubric(programFolder(folder), network) };
     const own = locatePrograms(folder, given, teacher);
     if (teacher === undefined) return { name, ...own, hash, rubric: given };
     const replacements = replacementsIn(own, given, teacher);
     return { name, ...overlaid(own, given, teacher, { out, name }), replacements, hash, rubric: given };
   } catch (error) {
+    if (error instanceof Interrupted) throw error;
     if (error instanceof SeveralPrograms) return { name, folder, hash, rubric: given, withheld: error.why };
     const why = studentMessage(error, source.name, folder);
     if (error instanceof UnsupportedArchive)
       return { name, folder, hash, rubric: given, withheld: inEveryLanguage(why) };
-    const isMistake = (error instanceof BadArchive || error instanceof UsageError) && !isMachineError(error);
+    const isMistake = (error instanceof BadFiles || error instanceof UsageError) && !isMachineError(error);
     const { why: withheld, cause } = causeOfError(why);
     const failure = isMistake ? { problem: why } : { withheld, cause };
     return { name, folder, hash, rubric: given, ...failure, ...guessModel(folder) };
@@ -128,9 +133,10 @@ async function folderOf(
   out: string,
   rubric: Rubric | undefined,
   layout: Layout,
+  signal: AbortSignal | undefined,
 ): Promise<string> {
   const isPlainFolder = !isArchive && parts === undefined;
-  if (isPlainFolder && !(await needsUnpacking(path, layout))) return path;
+  if (isPlainFolder && !(await needsUnpacking(path, layout, signal))) return path;
   const parent = join(out, 'submissions', name, 'files');
   const folder = join(parent, name);
   const scratch = join(parent, `${name}.part`);
@@ -139,12 +145,12 @@ async function folderOf(
   };
   clear();
   try {
-    const limits = new Limits();
-    if (isArchive) await unpack(path, folder, limits);
-    else await assemble(parts ?? partsOf(path), folder, scratch, limits);
-    await openInnerArchives(folder, layout, limits);
-    for (const code of await packedCode(folder, layout))
-      await assemble([code], dirname(code.path), scratch, limits);
+    const reading = { limits: new Limits(), signal };
+    if (isArchive) await unpack(path, folder, reading);
+    else await assemble(parts ?? partsOf(path), folder, scratch, reading);
+    await openInnerArchives(folder, layout, reading);
+    for (const code of await packedCode(folder, layout, signal))
+      await assemble([code], dirname(code.path), scratch, reading);
   } catch (error) {
     // What filled the disk must not stay there, or the rest of the class cannot be graded.
     clear();
@@ -154,8 +160,11 @@ async function folderOf(
   return folder;
 }
 
-async function needsUnpacking(folder: string, layout: Layout): Promise<boolean> {
-  return (await innerArchives(folder, layout)).length + (await packedCode(folder, layout)).length > 0;
+async function needsUnpacking(folder: string, layout: Layout, signal?: AbortSignal): Promise<boolean> {
+  return (
+    (await innerArchives(folder, layout, signal)).length + (await packedCode(folder, layout, signal)).length >
+    0
+  );
 }
 
 function partsOf(folder: string): readonly Part[] {
@@ -167,9 +176,10 @@ async function assemble(
   parts: readonly Part[],
   folder: string,
   scratch: string,
-  limits: Limits,
+  reading: Reading,
 ): Promise<void> {
   const isFree = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) === undefined;
+  requireWithinLimits(parts.filter(({ isUnpacked }) => isUnpacked !== true).map(({ path }) => path));
   mkdirSync(folder, { recursive: true });
   for (const { path, name, isUnpacked = false, kept = [] } of parts) {
     const target = join(folder, name);
@@ -178,7 +188,7 @@ async function assemble(
       cpSync(path, target, { recursive: true, verbatimSymlinks: true });
       continue;
     }
-    await unpack(path, scratch, limits);
+    await unpack(path, scratch, reading);
     mkdirSync(target, { recursive: true });
     const contents = withoutWrappers(scratch, kept);
     for (const inner of readdirSync(contents))

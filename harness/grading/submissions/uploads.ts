@@ -30,13 +30,17 @@ type Archive = Part & Listing;
 type Choice = { readonly archive: Part } | { readonly parts: readonly Part[] };
 
 /** A folder that has no archive is the submission as it stands. So is one that links to an archive. */
-export async function programsInFolder(source: SubmissionSource, layout: Layout): Promise<Found> {
+export async function programsInFolder(
+  source: SubmissionSource,
+  layout: Layout,
+  signal?: AbortSignal,
+): Promise<Found> {
   const archives = source.isArchive ? [] : archivesIn(source.path);
   // The link may lead to a classmate's work, which is found out when the folder is hashed.
   if (archives.length === 0 || archives.some((name) => lstatSync(join(source.path, name)).isSymbolicLink()))
     return { submissions: [source], leftOver: [], used: 1 };
   const uploads = namesIn(source.path).map((name) => ({ path: join(source.path, name), name }));
-  const all = await choose(uploads, layout);
+  const all = await choose(uploads, layout, signal);
   // In a student's own project folder, an archive beside the program is no submission of its own.
   const own = all.filter((choice) => 'parts' in choice);
   const choices = own.length > 0 && platformName(source.name) === undefined ? own : all;
@@ -55,11 +59,15 @@ export async function programsInFolder(source: SubmissionSource, layout: Layout)
 }
 
 /** The archives beside a submission.json, at any depth in `root`, that hold the code which its commands name. */
-export async function packedCode(root: string, layout: Layout): Promise<readonly Part[]> {
+export async function packedCode(
+  root: string,
+  layout: Layout,
+  signal?: AbortSignal,
+): Promise<readonly Part[]> {
   const found: Part[] = [];
   for (const path of searchFolder(root, [manifestName]).programs) {
     if (!contains(realpathSync(root), realpathSync(path))) continue;
-    const { submissions } = await programsInFolder({ name: '', path, isArchive: false }, layout);
+    const { submissions } = await programsInFolder({ name: '', path, isArchive: false }, layout, signal);
     found.push(...(submissions[0]?.parts ?? []).filter(({ name }) => name === '.'));
   }
   return found;
@@ -70,6 +78,7 @@ export async function programsInFiles(
   prefix: string,
   paths: readonly string[],
   layout: Layout,
+  signal?: AbortSignal,
 ): Promise<Found> {
   const uploads = paths
     .map((path) => ({ path, parsed: platformName(basename(path)) }))
@@ -79,7 +88,7 @@ export async function programsInFiles(
       name: /^\.*$/.test(upload) ? basename(path) : upload,
     }));
   const latest = uploads.filter((one) => uploads.find(({ name }) => name === one.name) === one);
-  const choices = await choose(withOriginalNames(latest), layout);
+  const choices = await choose(withOriginalNames(latest), layout, signal);
   const origin = platformName(basename(paths[0] ?? ''))?.platform === 'moodle' && { moodlePrefix: prefix };
   const submissions = choices.map((choice) =>
     'parts' in choice
@@ -100,7 +109,11 @@ function withOriginalNames(uploads: readonly Part[]): readonly Part[] {
   return parts;
 }
 
-async function choose(uploads: readonly Part[], layout: Layout): Promise<readonly Choice[]> {
+async function choose(
+  uploads: readonly Part[],
+  layout: Layout,
+  signal?: AbortSignal,
+): Promise<readonly Choice[]> {
   const packed = uploads.filter(isArchive);
   const loose = uploads.filter((upload) => !isArchive(upload));
   const below = loose.map(({ path }) => searchFolder(path, layout.markers));
@@ -114,7 +127,8 @@ async function choose(uploads: readonly Part[], layout: Layout): Promise<readonl
   if (other === undefined && !isLooseProgram && !hasDeeperArchives) return [{ archive: only }];
 
   const archives: Archive[] = [];
-  for (const upload of packed) archives.push({ ...upload, ...(await listingOf(upload.path, layout)) });
+  for (const upload of packed)
+    archives.push({ ...upload, ...(await listingOf(upload.path, layout, signal)) });
   const programs = archives.filter((archive) => archive.programs > 0);
   const unpacked = (
     chosen: readonly Part[],
@@ -148,8 +162,7 @@ async function choose(uploads: readonly Part[], layout: Layout): Promise<readonl
 }
 
 /** Whether the archive is certainly one student's, judging by its list of files. */
-export async function holdsOneProgram(path: string, layout: Layout): Promise<boolean> {
-  const { programs, names } = await listingOf(path, layout);
+export function holdsOneProgram({ programs, names }: Listing): boolean {
   return programs === 1 && ![...names].some((name) => archiveExtension.test(name) || platformName(name));
 }
 

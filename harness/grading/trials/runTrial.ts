@@ -30,6 +30,7 @@ import { onlySampledVariable } from '../../contract/state.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { watchSuspensions } from '../../runtime/process/suspensions.ts';
+import { withCleanup } from '../../runtime/temporaryFolder.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
 import { causeOfError, type Circumstances } from '../blame/blame.ts';
 import { diskFull } from '../blame/causes.ts';
@@ -44,6 +45,7 @@ import { disturbedFinding, outcomeOf, paceEvidence, promiseEvidence, stateEviden
 import type { PlannedTrial } from './plan.ts';
 import { studentCommand } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
+import { removeUnchangedFiles } from './unchangedFiles.ts';
 import { isFunction } from '../rubrics/functions.ts';
 
 export interface TrialContext {
@@ -83,17 +85,31 @@ const stealMax = 0.3;
 /** The folder of every failed trial is kept, and a class may have a thousand. */
 const messageLogMebibytes = '1';
 
-/** Returns undefined if interrupted. */
-export async function runTrial(
-  trial: Pick<PlannedTrial, 'name' | 'options' | 'hasFaults'>,
+type Trial = Pick<PlannedTrial, 'name' | 'options' | 'hasFaults'>;
+
+/** Returns undefined if interrupted. However it ends, its run folders keep only the files that the program changed. */
+export function runTrial(trial: Trial, context: TrialContext): Promise<GradedTrial | undefined> {
+  const folders: string[] = [];
+  const originals = [context.buildCache, context.program.submission].filter((each) => each !== undefined);
+  return withCleanup(
+    () => {
+      for (const folder of folders) removeUnchangedFiles(folder, originals);
+    },
+    () => runAndJudge(trial, context, (folder) => folders.push(folder)),
+  );
+}
+
+async function runAndJudge(
+  trial: Trial,
   context: TrialContext,
+  onFolder: (folder: string) => void,
 ): Promise<GradedTrial | undefined> {
   const options = combineOptions(context.program, trial.options);
   const watch = new MachineWatch();
   const startedMs = performance.now();
   watch.start();
   const endSpaceWatch = watchSpace([context.out, tmpdir()]);
-  const result = await execute(options, context);
+  const result = await execute(options, context, onFolder);
   const machine = watch.end();
   const { fullFolder, hadSpace } = endSpaceWatch();
   if (fullFolder !== undefined) await waitForSpace(fullFolder, context.signal);
@@ -178,6 +194,7 @@ export const pastDeadline: Failure = {
 async function execute(
   options: TrialOptions,
   { runs, signal, buildCache, timeoutMs = defaultTimeoutMs, deadline, reportLanguage = 'en' }: TrialContext,
+  onFolder: (folder: string) => void,
 ): Promise<RunResult | Failure | undefined> {
   const timeout = AbortSignal.timeout(timeoutMs);
   const suspensions = watchSuspensions();
@@ -195,6 +212,7 @@ async function execute(
         ...(buildCache !== undefined && { [buildCacheVariable]: buildCache }),
       },
       onProgress: (progress) => {
+        if (progress.kind === 'planned') onFolder(progress.folder);
         if (progress.kind === 'checked') checked = progress;
       },
     });

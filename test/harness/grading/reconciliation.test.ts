@@ -56,7 +56,11 @@ describe('no grade is lost', () => {
   });
 
   it('if a shard was interrupted or killed', async () => {
-    await gradeShard(1, { signal: AbortSignal.abort() });
+    const stop = new AbortController();
+    await gradeShard(1, {
+      signal: stop.signal,
+      onProgress: ({ kind }) => kind === 'grading' && stop.abort(),
+    });
     await gradeShard(2);
     await assert.rejects(merge('1', '2'), /unfinished: it lacks ana, cy/);
     await gradeClass('1', { only: 'ana' });

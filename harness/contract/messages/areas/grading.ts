@@ -95,8 +95,10 @@ export const gradingMessages = {
     es: () => 'hay demasiados archivos comprimidos anidados. Entrega la carpeta directamente',
   }),
   'too-many-files': entry<Texts<'filesMax'>>({
-    en: ({ filesMax }) => `the submission has more than ${filesMax} files`,
-    es: ({ filesMax }) => `la entrega tiene más de ${filesMax} archivos`,
+    en: ({ filesMax }) =>
+      `the submission exceeds ${filesMax} files or 2 GiB. Submit only the folder of your program`,
+    es: ({ filesMax }) =>
+      `la entrega supera los ${filesMax} archivos o los 2 GiB. Entrega solo la carpeta de tu programa`,
   }),
   'link-outside': entry<Texts<'link' | 'target'>>({
     en: ({ link, target }) => `${link} links to ${target}, outside the submission. Submit the file itself`,
@@ -270,6 +272,20 @@ export const gradingMessages = {
   'unpack-yourself': entry<Texts<'path' | 'error'>>({
     en: ({ path, error }) => `${path}: ${error}. Unpack it yourself and pass its folder`,
     es: ({ path, error }) => `${path}: ${error}. Descomprímelo tú e indica su carpeta`,
+  }),
+  'class-not-whole': entry<Texts<'path' | 'error'>>({
+    en: ({ path, error }) =>
+      `${path} may hold a class, and cannot be read whole, so no mark was changed. If it is incomplete, download it again. Otherwise unpack it yourself and pass its folder.\n  ${error}`,
+    es: ({ path, error }) =>
+      `${path} puede contener una clase y no se puede leer entero, así que no se cambió ninguna nota. Si está incompleto, descárgalo de nuevo. Si no, descomprímelo tú e indica su carpeta.\n  ${error}`,
+  }),
+  'archive-cut-short': entry({
+    en: () => 'the archive lacks the block that marks its end',
+    es: () => 'al archivo comprimido le falta el bloque que marca su final',
+  }),
+  'reading-interrupted': entry({
+    en: () => 'interrupted while reading the submissions. No mark was changed',
+    es: () => 'interrumpido al leer las entregas. No se cambió ninguna nota',
   }),
   'cannot-unpack-class': entry<Texts<'path' | 'error'>>({
     en: ({ path, error }) => `cannot unpack ${path}: ${error}`,

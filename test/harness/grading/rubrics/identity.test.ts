@@ -47,7 +47,7 @@ describe('a gradebook whose rubric hash includes the wording', () => {
     return path;
   }
 
-  /** An aborted grading runs no trial, so it returns exactly the stored grades that it recognises. */
+  /** A grading that is aborted before its first trial returns exactly the stored grades that it recognises. */
   async function recognisedScores(
     kind: string,
     edit?: (rubric: string) => string,
@@ -56,11 +56,13 @@ describe('a gradebook whose rubric hash includes the wording', () => {
     cpSync(join(released, kind), out, { recursive: true });
     const rubric = join(out, 'rubric.yaml');
     if (edit) writeFileSync(rubric, edit(readFileSync(rubric, 'utf8')));
+    const stop = new AbortController();
     const book = await grade({
       submissions: [gradedSubmission()],
       out,
       unsafeNoSandbox: true,
-      signal: AbortSignal.abort(),
+      signal: stop.signal,
+      onProgress: ({ kind }) => kind === 'grading' && stop.abort(),
       ...(edit && { rubric }),
     });
     const [old] = readGradebook(join(released, kind))?.submissions ?? [];

@@ -17,7 +17,8 @@ import { findSubmissions } from '../../../../harness/grading/submissions/classDo
 import { hashFolder } from '../../../../harness/grading/submissions/contentHash.ts';
 import { discoverSubmissions, withUniqueNames } from '../../../../harness/grading/submissions/discover.ts';
 import { layoutOf } from '../../../../harness/grading/submissions/layout.ts';
-import { BadArchive, unpack } from '../../../../harness/grading/submissions/unpack.ts';
+import { BadFiles } from '../../../../harness/grading/submissions/limits.ts';
+import { unpack } from '../../../../harness/grading/submissions/unpack.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
 let root: string;
@@ -171,7 +172,7 @@ describe('an archive', () => {
     needs(this, missingProgram('python3'));
     const run = 'import sys, zipfile; zipfile.ZipFile(sys.argv[1], "w").writestr("../outside", "x")';
     execFileSync('python3', ['-c', run, path('bad.zip')]);
-    await assert.rejects(unpack(path('bad.zip'), path('into')), BadArchive);
+    await assert.rejects(unpack(path('bad.zip'), path('into')), BadFiles);
     assert.equal(statSync(path('outside'), { throwIfNoEntry: false }), undefined);
   });
 

@@ -5,8 +5,9 @@ import { Header, type HeaderData } from 'tar';
 import { textIn } from '../../../../harness/contract/grading.ts';
 import { findSubmissions } from '../../../../harness/grading/submissions/classDownload.ts';
 import { layoutOf } from '../../../../harness/grading/submissions/layout.ts';
+import { Limits } from '../../../../harness/grading/submissions/limits.ts';
 import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
-import { Limits, unpack } from '../../../../harness/grading/submissions/unpack.ts';
+import { unpack } from '../../../../harness/grading/submissions/unpack.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 const blockBytes = 512;
@@ -30,7 +31,7 @@ describe('a hard link in a tar archive', () => {
   function unpackEntries(entries: readonly Buffer[], limits?: Limits) {
     const archive = join(folder(), 'ana.tar');
     writeFileSync(archive, tarOf(entries));
-    return unpack(archive, unpacked('.'), limits);
+    return unpack(archive, unpacked('.'), { limits });
   }
 
   it('has the content and the mode of its file', async () => {
@@ -85,7 +86,7 @@ describe('a hard link in a tar archive', () => {
       const up = entry({ type: 'SymbolicLink', path: 'up', linkpath: '..' });
       const old = entry({ type: 'Directory', path: 'old' });
       await assert.rejects(unpackEntries([old, program, up, hardLink(path, target)]), {
-        name: 'BadArchive',
+        name: 'BadFiles',
         message: reason,
       });
       assert.deepEqual(readdirSync(folder()).sort(), ['ana.tar', 'into', 'rubric.yaml']);

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { runTrial } from '../../../../harness/grading/trials/runTrial.ts';
 import type { TrialOptions } from '../../../../harness/grading/trials/trialOptions.ts';
+import { eventually } from '../../../eventually.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('a trial', () => {
@@ -18,6 +20,57 @@ describe('a trial', () => {
     });
     assert.deepEqual([done?.name, done?.outcome], ['seed 1', 'disturbed']);
     assert.ok(readdirSync(out).length <= 1);
+  });
+
+  describe('keeps only the files that its program changed', () => {
+    const at = (...names: readonly string[]): string => join(folder(), ...names);
+    const keptIn = (path: string): readonly string[] =>
+      readdirSync(at('runs', 'latest', 'nodes', path), { recursive: true, encoding: 'utf8' }).sort();
+
+    function runScript(script: string, build?: string, signal?: AbortSignal) {
+      const manifest = {
+        name: 'ana',
+        model: 'eventual',
+        run: ['sh', '-c', script],
+        build: build && ['sh', '-c', build],
+      };
+      writeFiles(at('ana'), {
+        'submission.json': JSON.stringify(manifest),
+        'docs/video.mp4': 'unchanged',
+        'state/count': '0',
+      });
+      const program = { submission: at('ana') };
+      return runTrial(trial, { program, out: folder(), runs: at('runs'), buildCache: at('built'), signal });
+    }
+
+    it('if it fails', async () => {
+      await runScript('printf 1 >state/count; touch log; exit 1', 'touch binary');
+      const kept = ['n1', 'n2', 'n3'].flatMap((node) =>
+        keptIn(node).filter((path) => path.startsWith('copy/')),
+      );
+      assert.deepEqual([...new Set(kept)].sort(), ['copy/log', 'copy/state', 'copy/state/count']);
+      assert.ok(existsSync(at('built', 'binary')) && existsSync(at('ana', 'docs', 'video.mp4')));
+    });
+
+    it('if its build fails', async () => {
+      await runScript('exit 1', 'touch half.o; exit 1');
+      assert.deepEqual(keptIn('build'), ['half.o']);
+    });
+
+    it('if it is interrupted', async () => {
+      const stop = new AbortController();
+      const done = runScript('touch log; exec sleep 600', undefined, stop.signal);
+      await eventually('a node to start', () =>
+        existsSync(at('runs', 'latest', 'nodes', 'n1', 'copy', 'log')),
+      );
+      stop.abort();
+      assert.equal(await done, undefined);
+      const left = readdirSync(at('runs'), { recursive: true, encoding: 'utf8' });
+      assert.deepEqual(
+        left.filter((path) => path.endsWith('video.mp4')),
+        [],
+      );
+    });
   });
 
   it('is not started after the deadline, and does not count against the program', async () => {
