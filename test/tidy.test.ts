@@ -45,7 +45,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/contract': ['harness/base/', 'ajv'],
 
   'nodes/kernel': shared,
-  'nodes/machines': [...shared, 'nodes/kernel', 'sql.js'],
+  'nodes/machines': [...shared, 'nodes/kernel', 'node:sqlite'],
   'nodes/log': [...shared, 'nodes/kernel', 'nodes/machines'],
   'nodes/host': [...shared, 'nodes/kernel', 'nodes/index.ts', 'node:', 'ajv', '@grpc/', 'ordeal:'],
   'nodes/index.ts': [...shared, 'nodes/'],

@@ -12,7 +12,7 @@ import { cached, projectRoot } from './cache.js';
 const metaIdentifiers = { url: 'ownUrl', folder: 'ownFolder' };
 
 /** Packages that are not bundled: few commands need them, and some read files from their own directory. */
-const externalPackages = ['esbuild', 'autocannon', '@grpc/grpc-js', 'sql.js'];
+const externalPackages = ['esbuild', 'autocannon', '@grpc/grpc-js'];
 
 /** The folders that contain runtime code. */
 export const sourceFolders = ['nodes', 'harness', 'workloads', 'reports'];

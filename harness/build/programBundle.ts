@@ -18,7 +18,6 @@ const lazyPackages: Readonly<Record<string, string>> = {
   autocannon: 'autocannon',
   '@grpc/grpc-js': 'grpc',
   '@grpc/proto-loader': 'protobuf',
-  'sql.js/dist/sql-wasm-inline.js': 'sqlite',
 };
 
 /** Files that the sources locate through `import.meta.url`. */

@@ -23,7 +23,7 @@ import { signatureOf } from './trials/signature.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import { Trace } from '../simulator/trace.ts';
 import { hurried, isScripted, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
-import { prepareCampaign, simulatePlan, trialOf, type StallShape, type Trial } from './trials/trial.ts';
+import { simulatePlan, trialOf, type StallShape, type Trial } from './trials/trial.ts';
 import { resultsOf } from '../engine/results.ts';
 import { sendNote, serveTasks } from '../engine/workerPool.ts';
 import { campaignOf, simReproLine, type CampaignOptions } from './campaign.ts';
@@ -99,11 +99,9 @@ function costOf({ campaign, options }: SimSubject, { steps }: Simulated, scenari
   return options.system === undefined ? 10 * steps : 3000 + 5 * steps;
 }
 
-/** Throws UsageError. */
-export async function referenceSubject(options: CampaignOptions): Promise<SimSubject<NodeModel>> {
-  const campaign = campaignOf(options);
-  await prepareCampaign(campaign);
-  return { campaign, options, simulate: simulatePlan };
+/** Rejects with UsageError. */
+export function referenceSubject(options: CampaignOptions): Promise<SimSubject<NodeModel>> {
+  return Promise.try(() => ({ campaign: campaignOf(options), options, simulate: simulatePlan }));
 }
 
 /**

@@ -64,8 +64,6 @@ export class PortInUse extends Error {
 
 /** Starts a node; resolves when it accepts connections. Throws `PortInUse` or `JournalCorrupt`. */
 export async function startNode<P extends Protocol>(settings: NodeSettings<P>): Promise<RunningNode<P>> {
-  // Prepare before listening, because clients expect timely responses once the port is open.
-  await settings.model.prepare?.(settings.options);
   // Bind the port before opening the journal, so that a duplicate process fails without touching it. Requests that
   // arrive before the core exists are queued.
   const early: Parameters<Handle>[] = [];

@@ -2,7 +2,6 @@
  * The life cycle of a node process: parse flags, start, print a ready line on stdout, and stop gracefully on SIGTERM.
  * Exit codes: 0 after a requested shutdown, 254 for invalid flags, 255 for any failure (the reason is on stderr).
  */
-import { setFlagsFromString } from 'node:v8';
 import type { NodeModel } from '../kernel/model.ts';
 import { decisionLog } from './decisionLog.ts';
 import { folderDisk } from './disk.ts';
@@ -28,8 +27,6 @@ export async function runNode(args: readonly string[], models: readonly NodeMode
 }
 
 async function run({ folder, exitWithStdin, ...flags }: NodeFlags): Promise<void> {
-  // Optimising SQLite's WebAssembly costs half a second of CPU just as the first clients arrive, and gains little.
-  setFlagsFromString('--liftoff-only');
   let isStopping = false;
   const node = await startNode({
     ...flags,

@@ -117,7 +117,5 @@ export interface NodeModel<P extends Protocol = Protocol> extends System {
   leader(status: P['status']): { readonly leader: NodeId | null; readonly term: number } | null;
   /** The field of a status that holds the index up to which the node knows the log to be committed. */
   readonly commitField?: string;
-  /** Loads the dependencies that these options need. Completes before the process creates its first core. */
-  prepare?(options: OptionValues): Promise<void>;
   create(init: CoreInit<P>): ProtocolCore<P>;
 }

@@ -4,14 +4,13 @@
 import type { Claim, ConvergenceTiming } from '../../harness/contract/claim.ts';
 import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import type { NodeModel } from '../kernel/model.ts';
-import { checkedMachine, machineOf, prepareMachine } from '../machines/index.ts';
+import { checkedMachine, machineOf } from '../machines/index.ts';
 
 export const logModel = {
   workloads: ['register'],
   api: 'key-value',
   sized: checkedMachine,
   servedApi: (options) => (machineOf(options) === 'sql' ? 'sql' : 'key-value'),
-  prepare: (options) => prepareMachine(machineOf(options)),
 } satisfies Partial<NodeModel>;
 
 /**

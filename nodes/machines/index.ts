@@ -5,9 +5,8 @@ import { keyValueRoutes } from './http.ts';
 import { KeyValueMachine, type KeyValues } from './keyValue.ts';
 import type { StateMachine } from './machine.ts';
 import type { MachineRoute, Operation, Query } from './requests.ts';
-import { loadSqlite } from './sql/databases.ts';
 import { sqlRoute } from './sql/http.ts';
-import { SqlMachine, warmUp, type SqlState } from './sql/sqlMachine.ts';
+import { SqlMachine, type SqlState } from './sql/sqlMachine.ts';
 
 export type MachineName = 'kv' | 'sql';
 
@@ -37,13 +36,6 @@ export function checkedMachine(options: OptionValues): OptionValues {
       'proxies support only the key–value store: machine=sql cannot be combined with proxy=on',
     ]);
   return options;
-}
-
-/** Loads the machine's dependencies. Must complete before a machine is created. */
-export async function prepareMachine(name: MachineName): Promise<void> {
-  if (name !== 'sql') return;
-  await loadSqlite();
-  warmUp();
 }
 
 export interface MachineSettings {

@@ -63,7 +63,7 @@ class Samples {
 }
 
 /** Collects and validates the messages that the model's nodes send. */
-async function samplesOf(model: NodeModel): Promise<Samples> {
+function samplesOf(model: NodeModel): Samples {
   const samples = new Samples();
   const checks = new Map<string, MessageCheck>();
   const hear = (speaker: NodeModel, sent: Message): void => {
@@ -77,7 +77,7 @@ async function samplesOf(model: NodeModel): Promise<Samples> {
     assert.deepEqual(check([message]), [], JSON.stringify(message).slice(0, 1000));
     if (speaker.name === model.name) samples.add(message);
   };
-  await captureMessages(model, hear);
+  captureMessages(model, hear);
   for (const message of seldom[model.name] ?? []) hear(model, message);
   return samples;
 }
@@ -95,8 +95,8 @@ describe('peer messages', () => {
         schema === null ? [] : [type],
       );
 
-      it('match their schemas, and cover every schema', async () => {
-        samples = await samplesOf(model);
+      it('match their schemas, and cover every schema', () => {
+        samples = samplesOf(model);
         assert.deepEqual(samples.types, expected.sort());
       });
 

@@ -1,6 +1,6 @@
 /** Captures the messages of simulated runs, for every model across workloads, options and fault profiles. */
 import assert from 'node:assert/strict';
-import { prepareCampaign, runTrial } from '../../harness/campaign/trials/trial.ts';
+import { runTrial } from '../../harness/campaign/trials/trial.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { Effects, Protocol } from '../../nodes/kernel/protocol.ts';
 import { withModel } from './withModel.ts';
@@ -68,12 +68,11 @@ function withListener(model: NodeModel, listen: Listener): NodeModel {
   };
 }
 
-export async function captureMessages(model: NodeModel, listen: Listener): Promise<void> {
+export function captureMessages(model: NodeModel, listen: Listener): void {
   const chosen = settings[model.name];
   assert(chosen !== undefined, `no settings are listed for ${model.name}`);
   for (const [at, [workload, ...set]] of chosen.entries()) {
     const campaign = timedCampaignOf({ model: model.name, workload, set, timeLimit: 1.5 });
-    await prepareCampaign(campaign);
     for (let turn = 0; turn < seedsPerSetting; turn++) {
       const seed = at * seedsPerSetting + turn;
       const { kind, explanation } = runTrial(withModel(campaign, withListener(model, listen)), seed);

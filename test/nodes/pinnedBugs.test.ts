@@ -29,10 +29,6 @@ function withBug({ options, bug, seed, clientsOnly }: Pin): Trial {
 }
 
 describe('planted bugs', () => {
-  before(async () => {
-    for (const model of models) await model.prepare?.({ machine: 'sql' });
-  });
-
   it('are each pinned to a seed or a scenario, or listed with a reason', () => {
     const pinned = new Set([
       ...pins.map(({ options, bug }) => `${options.model} ${bug}`),

@@ -38,9 +38,7 @@ serveTasks(async (task: SimTask): Promise<Measured> => {
 async function prepared(setup: BenchSetup, { subject, program }: SimTask): Promise<VirtualSystem> {
   const system = systemOf(setup, subject);
   if (program !== undefined && system.target.isSimulatable !== true) return virtualProgram(system, program);
-  const reference = asReference(system);
-  await reference.model.prepare?.(reference.config.options);
-  return virtualReference(reference);
+  return virtualReference(asReference(system));
 }
 
 async function measureSubject(setup: BenchSetup, system: VirtualSystem): Promise<Measured> {

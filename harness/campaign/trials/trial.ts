@@ -143,12 +143,6 @@ const measuringDepth = { strongest: 'never', measured: 'always', minimisedMax: 1
 /** Shorter than in real runs, since no machine is overloaded here. With `--latency`, the real timeouts apply. */
 const timings: Partial<RunTimings> = { attemptTimeoutMs: 400, operationTimeoutMs: 1200, leaderPollMs: 1000 };
 
-/** Loads what the model needs, such as SQLite. Call it before the first seed. */
-export async function prepareCampaign(campaign: Campaign): Promise<void> {
-  const { model, config } = planTrial(campaign, 0);
-  await model.prepare?.(config.options);
-}
-
 /** Runs one seed of a reference model to its verdict. */
 export function runTrial(campaign: Campaign, seed: number): Trial {
   const plan = planTrial(campaign, seed);

@@ -1,6 +1,6 @@
 /** A search runs the seeds of a campaign until one fails, and measures the CPU time of this process. */
 import { campaignOf, type CampaignOptions } from '../../campaign/campaign.ts';
-import { prepareCampaign, runTrial } from '../../campaign/trials/trial.ts';
+import { runTrial } from '../../campaign/trials/trial.ts';
 
 export interface SearchTask {
   readonly options: CampaignOptions;
@@ -21,10 +21,9 @@ export interface Search extends Effort {
   readonly profiles: Readonly<Record<string, Effort>>;
 }
 
-export async function search(task: SearchTask, nowMs: () => number = processCpuMs): Promise<Search> {
+export function search(task: SearchTask, nowMs: () => number = processCpuMs): Search {
   const { options, firstSeed, budgetMs } = task;
   const campaign = campaignOf(options);
-  await prepareCampaign(campaign);
   const profiles: Record<string, Effort> = {};
   let total: Effort = { seeds: 0, cpuMs: 0 };
   let failure: Search['failure'] = null;

@@ -12,7 +12,7 @@ export const allowedFunctions: ReadonlySet<string> = new Set(
     ltrim max min nullif octet_length quote round rtrim sign string_agg substr substring sum total trim typeof unhex
     unicode unistr unlikely upper
     acos acosh asin asinh atan atan2 atanh ceil ceiling cos cosh degrees exp floor ln log log10 log2 mod pi pow power
-    radians sin sinh sqrt tan tanh trunc median
+    radians sin sinh sqrt tan tanh trunc median percentile percentile_cont percentile_disc
     json_array_length json_error_position json_extract json_type json_valid -> ->>`),
 );
 
@@ -49,7 +49,14 @@ const forbiddenGroups: readonly { readonly why: string; readonly functions: stri
   },
   {
     why: 'belongs to full-text search, which is not supported',
-    functions: 'match matchinfo offsets optimize snippet',
+    functions: `match matchinfo offsets optimize snippet bm25 highlight fts5 fts5_get_locale fts5_insttoken fts5_locale
+      fts5_source_id`,
+  },
+  {
+    why: 'belongs to spatial indexes, which are not supported',
+    functions: `rtreecheck rtreedepth rtreenode geopoly_area geopoly_bbox geopoly_blob geopoly_ccw geopoly_contains_point
+      geopoly_debug geopoly_group_bbox geopoly_json geopoly_overlap geopoly_regular geopoly_svg geopoly_within
+      geopoly_xform`,
   },
   {
     why: 'returns bytes in a format specific to this SQLite version',

@@ -19,14 +19,7 @@ export function instructionsOf(connection: Connection, sql: string): readonly In
 }
 
 export function rowsOf(connection: Connection, sql: string): readonly (readonly SqlValue[])[] {
-  const statement = connection.prepare(sql);
-  try {
-    const rows: SqlValue[][] = [];
-    while (statement.step()) rows.push(statement.get());
-    return rows;
-  } finally {
-    statement.free();
-  }
+  return connection.prepare(sql).all() as unknown as SqlValue[][];
 }
 
 export function quoted(name: string): string {

@@ -10,7 +10,8 @@ import { assert } from '../../../harness/base/assert.ts';
 import type { ErrorName } from '../../../harness/contract/errors.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import type { MachineResult, SqlRows, StateMachine } from '../machine.ts';
-import { DatabaseFile, type Connection, type SqlValue } from './databases.ts';
+import { openDatabase, type Connection, type SqlValue } from './databases.ts';
+import { rowsOf } from './instructions.ts';
 import { rowidProblem } from './rowids.ts';
 import { effectOf, parametersIn, textProblem } from './text.ts';
 import { viewsProblem } from './views.ts';
@@ -62,7 +63,7 @@ class SqlError extends Error {
 }
 
 export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState> {
-  private readonly file: DatabaseFile;
+  private readonly connection: Connection;
   private readonly settings: SqlMachineSettings;
   /** Caches the analysis of each statement. Valid until the schema changes. */
   private readonly programs = new Map<string, Program>();
@@ -71,7 +72,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   private readonly problems = new Map<string, string | null>();
 
   constructor(state: SqlState | null = null, settings: SqlMachineSettings = { isAtomic: true }) {
-    this.file = new DatabaseFile(state === null ? null : Buffer.from(state.database, 'base64'));
+    this.connection = openDatabase(Buffer.from(state?.database ?? '', 'base64'));
     this.settings = settings;
   }
 
@@ -109,20 +110,21 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   }
 
   snapshot(): SqlState {
-    return { database: Buffer.from(this.file.content()).toString('base64') };
+    return { database: Buffer.from(this.connection.serialize()).toString('base64') };
   }
 
   private transact(request: SqlRequest, end: 'COMMIT' | 'ROLLBACK'): MachineResult {
-    const connection = this.file.open();
-    connection.run('BEGIN');
+    const { connection } = this;
+    connection.exec('BEGIN');
     try {
       const results = this.runAll(connection, request.statements);
-      connection.run(end);
+      connection.exec(end);
       // A rollback also undoes the schema version, which a different schema may then reuse.
       if (end === 'ROLLBACK' && !isReadOnly(request.statements)) this.programs.clear();
       return { type: 'sql', results, isSingle: request.isSingle };
     } catch (error) {
-      rollBack(connection);
+      // Some errors have already rolled the transaction back.
+      if (connection.isTransaction) connection.exec('ROLLBACK');
       this.programs.clear();
       return errorResultOf(error);
     }
@@ -131,7 +133,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   /** The planted bug: each statement runs in its own transaction, so those before a failure stay committed. */
   private applyNonAtomically({ statements, isSingle }: SqlRequest): MachineResult {
     try {
-      return { type: 'sql', results: this.runAll(this.file.open(), statements), isSingle };
+      return { type: 'sql', results: this.runAll(this.connection, statements), isSingle };
     } catch (error) {
       this.programs.clear();
       return errorResultOf(error);
@@ -154,7 +156,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
       length += JSON.stringify(rows).length;
       if (length > responseLengthMax)
         throw new SqlError('txn-conflict', `the response is longer than ${responseLengthMax} characters`);
-      const changes = effect === 'changes' ? connection.getRowsModified() : 0;
+      const changes = effect === 'changes' ? numberOf(connection, 'SELECT changes()') : 0;
       if (statement.changes !== undefined && statement.changes !== changes)
         throw new SqlError(
           'precondition-failed',
@@ -171,7 +173,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
       this.programs.clear();
       return null;
     }
-    const version = schemaVersionOf(connection);
+    const version = numberOf(connection, 'PRAGMA schema_version');
     if (version !== this.schemaVersion || this.programs.size >= cacheSizeMax) this.programs.clear();
     this.schemaVersion = version;
     const program = this.programs.get(sql) ?? programOf(connection, sql);
@@ -180,21 +182,11 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   }
 }
 
-/** Compilation on first use takes about 100 ms. Trigger it before the node listens, not while clients wait. */
-export function warmUp(): void {
-  const machine = new SqlMachine();
-  for (const sql of ['CREATE TABLE t (a PRIMARY KEY, b)', 'INSERT INTO t VALUES (1, 2)', 'SELECT b FROM t']) {
-    const request: SqlRequest = { type: 'sql', statements: [{ sql }], isSingle: true };
-    assert(machine.rejection(request) === null, 'SQLite works');
-    machine.apply(request);
-  }
-}
-
 /** Rejects unknown parameter names. SQLite ignores them and binds null to missing ones, which would hide a typo. */
 function parameterProblem({ sql, params = [] }: SqlStatement): string | null {
   if (Array.isArray(params)) return null;
   const known = parametersIn(sql);
-  const unknown = Object.keys(params).find((name) => !known.has(name));
+  const unknown = Object.keys(params).find((name) => name === '?' || !known.includes(name));
   if (unknown === undefined) return null;
   return `the statement has no parameter ${JSON.stringify(unknown)}; names in params must include their prefix, as in ":name"`;
 }
@@ -226,45 +218,48 @@ export function isReadOnly(statements: readonly SqlStatement[]): boolean {
   return statements.every(({ sql }) => effectOf(sql) === 'reads');
 }
 
-function runStatement(connection: Connection, { sql, params }: SqlStatement): Omit<SqlRows, 'changes'> {
+function runStatement(connection: Connection, { sql, params = [] }: SqlStatement): Omit<SqlRows, 'changes'> {
   const statement = connection.prepare(sql);
-  try {
-    if (params !== undefined) statement.bind(params);
-    const rows: Json[][] = [];
-    while (statement.step()) {
-      if (rows.length >= rowsMax)
-        throw new SqlError('txn-conflict', `the result has more than ${rowsMax} rows`);
-      rows.push(statement.get().map(jsonOf));
-    }
-    return { columns: statement.getColumnNames(), rows };
-  } finally {
-    statement.free();
+  const rows: Json[][] = [];
+  for (const row of statement.iterate(...argumentsOf(sql, params))) {
+    if (rows.length >= rowsMax)
+      throw new SqlError('txn-conflict', `the result has more than ${rowsMax} rows`);
+    rows.push((row as unknown as SqlValue[]).map(jsonOf));
   }
+  return { columns: statement.columns().map(({ name }) => name), rows };
+}
+
+/** An array fills all parameters in order, but Node takes the named ones only in an object. */
+function argumentsOf(sql: string, params: SqlParams): [Record<string, SqlValue>, ...SqlValue[]] {
+  const names = Array.isArray(params) ? parametersIn(sql) : Object.keys(params);
+  const named: Record<string, SqlValue> = {};
+  const positional: SqlValue[] = [];
+  for (const [at, value] of Object.values(params).entries()) {
+    const name = names[at] ?? '?';
+    if (Array.isArray(params) && name.startsWith('?')) positional.push(sqlValueOf(value));
+    else named[name] = sqlValueOf(value);
+  }
+  return [named, ...positional];
+}
+
+/**
+ * Node binds every number as REAL, and only a BigInt as INTEGER. Journals hold the parameters, so moving the limit of 32
+ * bits would change what they replay.
+ */
+function sqlValueOf(value: SqlScalar): SqlValue {
+  const isInteger = typeof value === 'number' && value === (value | 0);
+  return isInteger || typeof value === 'boolean' ? BigInt(value) : value;
 }
 
 /** JSON has no blobs or infinity. The journal would turn infinity into null, and nodes would diverge. */
 function jsonOf(value: SqlValue): Json {
   if (value instanceof Uint8Array) return { base64: Buffer.from(value).toString('base64') };
+  if (typeof value === 'bigint') return Number(value);
   return typeof value === 'number' && !Number.isFinite(value) ? null : value;
 }
 
-function schemaVersionOf(connection: Connection): number {
-  const statement = connection.prepare('PRAGMA schema_version');
-  try {
-    statement.step();
-    return Number(statement.get()[0]);
-  } finally {
-    statement.free();
-  }
-}
-
-/** Some errors have already rolled the transaction back. */
-function rollBack(connection: Connection): void {
-  try {
-    connection.run('ROLLBACK');
-  } catch (error) {
-    if (!/no transaction is active/.test((error as Error).message)) throw error;
-  }
+function numberOf(connection: Connection, sql: string): number {
+  return Number(rowsOf(connection, sql)[0]![0]);
 }
 
 /** Failures of this node rather than of the statement. Other nodes may not see them, so this node must stop. */
@@ -274,8 +269,7 @@ const nodeProblem =
 /** Converts an error to the request's result. Throws if the failure is specific to this node. */
 function errorResultOf(error: unknown): MachineResult {
   if (error instanceof SqlError) return { type: 'refused', error: error.error, why: error.message };
-  // A WebAssembly trap is a RuntimeError, and sql.js throws strings when it is misused.
-  if (!(error instanceof Error) || error.constructor !== Error || nodeProblem.test(error.message)) {
+  if (!(error instanceof Error) || !('errcode' in error) || nodeProblem.test(error.message)) {
     throw new Error(`SQLite failed: ${String(error)}`, { cause: error });
   }
   return { type: 'refused', error: errorNameOf(error.message), why: error.message };
@@ -287,12 +281,12 @@ function errorNameOf(message: string): ErrorName {
 }
 
 /** An empty database for syntax checks, which do not depend on any table. */
-let blank: DatabaseFile | null = null;
+let blank: Connection | null = null;
 
 function syntaxProblem(sql: string): string | null {
-  blank ??= new DatabaseFile();
+  blank ??= openDatabase();
   try {
-    blank.open().prepare(sql).free();
+    blank.prepare(sql);
   } catch (error) {
     const { message } = error as Error;
     if (/syntax error|incomplete input|unrecognized token/.test(message)) return message;

@@ -14,7 +14,7 @@ interface Token {
 const patterns = new RegExp(
   [
     /(?<space>[\s\uFEFF]+|--[^\n]*|\/\*[\s\S]*?(?:\*\/|$))/,
-    /(?<literal>'(?:[^']|'')*'|\d[\w.]*|[?:@$#][\w$\u0080-\uFFFF]*)/,
+    /(?<literal>'(?:[^']|'')*'|\d[\w.]*|\?\d*|[:@$#](?:[\w$\u0080-\uFFFF]|::)*(?:\([^\t-\r )]*\))?)/,
     /(?<name>"(?:[^"]|"")*"|`(?:[^`]|``)*`|\[[^\]]*\])/,
     /(?<word>[A-Za-z_\u0080-\uFFFF][\w$\u0080-\uFFFF]*)/,
     /(?<other>[\s\S])/,
@@ -39,10 +39,21 @@ export function namesIn(sql: string): readonly string[] {
   return [...tokensOf(sql)].filter(({ kind }) => kind !== 'other').map(({ text }) => canonicalName(text));
 }
 
-/** The parameters in this text, with their prefix: `:name`, `@name`, `$name`, `?1`. */
-export function parametersIn(sql: string): ReadonlySet<string> {
-  const literals = [...tokensOf(sql)].filter(({ kind }) => kind === 'literal');
-  return new Set(literals.map(({ text }) => text).filter((text) => /^[?:@$#]/.test(text)));
+/**
+ * The parameters in this text, with their prefix (`:name`, `@name`, `$name`, `?1`, `?`), at the positions that SQLite gives
+ * them, counted from 0. A position that `?3` skips holds `?`.
+ */
+export function parametersIn(sql: string): readonly string[] {
+  const parameters: string[] = [];
+  for (const { kind, text } of tokensOf(sql)) {
+    if (kind !== 'literal' || !/^[?:@$#]/.test(text)) continue;
+    if (/^\?\d{1,5}$/.test(text)) {
+      const position = Number(text.slice(1)) - 1;
+      while (parameters.length <= position) parameters.push('?');
+      if (parameters[position] === '?') parameters[position] = text;
+    } else if (text === '?' || !parameters.includes(text)) parameters.push(text);
+  }
+  return parameters;
 }
 
 /** Strips quotes and lower-cases, so that names which SQLite treats as equal compare equal. */

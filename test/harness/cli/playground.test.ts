@@ -24,7 +24,7 @@ describe('the playground command', () => {
       'Permission is hereby granted',
     ])
       assert(page.includes(part), part);
-    assert(!page.includes('sqlite3_'));
+    assert(!page.includes('node:sqlite'));
     assert.equal(page.split('</script').length, 2);
   });
 

@@ -138,10 +138,6 @@ const unexposed: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 describeDeeper('planted bugs', (isDeep) => {
   const seeds = passingSeeds(isDeep).slice(0, 4);
 
-  before(async () => {
-    for (const model of models) await model.prepare?.({ machine: 'sql' });
-  });
-
   for (const model of models) {
     it(`${model.name}: each bug has a directed test that exposes it, or a reason why none does`, () => {
       const known = [...Object.keys(exposed[model.name] ?? {}), ...Object.keys(unexposed[model.name] ?? {})];

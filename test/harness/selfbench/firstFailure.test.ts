@@ -47,12 +47,12 @@ describe('bench:sim --first-failure', () => {
     assert.throws(() => casesOf({ model: 'quorum', profile: 'members' }), /no membership changes/);
   });
 
-  it('ends a search at the first failure, or when the budget is spent', async () => {
+  it('ends a search at the first failure, or when the budget is spent', () => {
     const options = { model: 'crdt', set: ['type=g-counter'], profile: 'partition', timeLimit: 1 };
     const task = { options, firstSeed: 4, budgetMs: 25 };
-    const missed = await search(task, steadyClock());
+    const missed = search(task, steadyClock());
     assert.deepEqual([missed.failure, missed.profiles], [null, { partition: { seeds: 3, cpuMs: 30 } }]);
-    const found = await search({ ...task, options: { ...options, bug: 'merge-adds' } }, steadyClock());
+    const found = search({ ...task, options: { ...options, bug: 'merge-adds' } }, steadyClock());
     assert.deepEqual([found.failure?.seed, found.cpuMs], [4, 10]);
   });
 

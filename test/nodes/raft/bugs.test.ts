@@ -13,8 +13,6 @@ import { Stepper } from './stepper.ts';
 const scenarios = [...logScenarios, ...clientScenarios, ...readScenarios];
 
 describe('raft bugs', () => {
-  before(() => raft.prepare?.({ machine: 'sql' }));
-
   for (const { bug, size = 3, play, ...setup } of scenarios) {
     const doesHarm = (planted: string | null): boolean => {
       const { options = {}, joining = 0 } = setup;

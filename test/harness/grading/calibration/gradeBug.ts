@@ -17,7 +17,6 @@ import { runnersOf } from '../trials/givenResults.ts';
 
 /** Random runs are taken to pass. */
 export async function gradeBug(model: NodeModel, bug: string): Promise<readonly ItemGrade[]> {
-  await model.prepare?.({ machine: 'sql' });
   const known = knownPrograms({ model, rubric: rubrics[model.name]!, runs: 0 }).find(
     ({ name }) => name === bug,
   )!;

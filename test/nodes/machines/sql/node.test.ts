@@ -154,8 +154,6 @@ describe('a SQL node', () => {
 });
 
 describe('SQL clusters', () => {
-  before(() => raft.prepare?.({ machine: 'sql' }));
-
   for (const model of ['raft', 'leader-follower']) {
     for (const workload of ['bank', 'register', 'session']) {
       it(`${model} upholds its claims on the ${workload} workload`, () => {

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import type { MachineResult } from '../../../../nodes/machines/machine.ts';
-import { DatabaseFile, loadSqlite } from '../../../../nodes/machines/sql/databases.ts';
 import { SqlMachine, type SqlStatement } from '../../../../nodes/machines/sql/sqlMachine.ts';
 import { statement, request } from './requests.ts';
 
@@ -48,7 +47,6 @@ const anyStatement: fc.Arbitrary<SqlStatement> = fc.oneof(
 
 describe('replicas of a database', function () {
   this.timeout(0);
-  before(loadSqlite);
 
   it('return the same results, even across snapshots and rollbacks', async () => {
     const requests = fc.array(
@@ -79,16 +77,5 @@ describe('replicas of a database', function () {
       { seed: 11, numRuns: Number(process.env['ORDEAL_FUZZ_RUNS'] ?? 40) },
     );
     assert(answered > 150, `only ${answered} requests did something`);
-  });
-
-  it('keep their contents when closed and reopened', () => {
-    const file = new DatabaseFile();
-    file.open().run('CREATE TABLE t (a); INSERT INTO t VALUES (1)');
-    const bytes = file.content();
-    file.close();
-    file.close();
-    assert.deepEqual(file.content(), bytes);
-    assert.equal(file.open().prepare('SELECT a FROM t').step(), true);
-    file.close();
   });
 });

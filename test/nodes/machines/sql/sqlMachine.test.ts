@@ -1,7 +1,7 @@
 /** The SQL machine: transactions, limits, snapshots and determinism. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import type { MachineResult } from '../../../../nodes/machines/machine.ts';
-import { loadSqlite } from '../../../../nodes/machines/sql/databases.ts';
 import {
   responseLengthMax,
   rowsMax,
@@ -40,8 +40,6 @@ class Subject {
 }
 
 describe('the SQL machine', () => {
-  before(loadSqlite);
-
   it('applies statements and returns rows', () => {
     const subject = new Subject();
     assert.deepEqual(subject.do('CREATE TABLE t (a INTEGER PRIMARY KEY, b)'), []);
@@ -251,10 +249,26 @@ describe('the SQL machine', () => {
     assert.deepEqual(later.do('DELETE FROM t', 'INSERT INTO t (b) VALUES (2) RETURNING a'), [[2]]);
   });
 
-  it('keeps the contents of more databases than can be open at once', () => {
-    const subjects = Array.from({ length: 80 }, () => new Subject());
-    for (const [at, subject] of subjects.entries())
-      subject.do('CREATE TABLE t (a)', statement('INSERT INTO t VALUES (?)', [at]));
-    for (const [at, subject] of subjects.entries()) assert.deepEqual(subject.read('SELECT a FROM t'), [[at]]);
+  it('fills parameters of every form from an array, in the order that SQLite numbers them', () => {
+    const subject = new Subject();
+    assert.deepEqual(subject.read('SELECT :a, ?, :a, @b, ?2, ?', [1, 2, 3, 4]), [[1, 2, 1, 3, 2, 4]]);
+    assert.deepEqual(subject.read('SELECT ?3, :b, ?1', [1, 2, 3, 4]), [[3, 4, 1]]);
+    assert.deepEqual(subject.read('SELECT $a::b, $a(x), ?', [1, 2]), [[1, 2, null]]);
+    assert.equal(subject.read('SELECT :a', [1, 2]), 'txn-conflict: column index out of range');
+  });
+
+  it('binds whole numbers and booleans as integers, and reads integers of any size', () => {
+    const types = new Subject().read('SELECT typeof(?), typeof(?), typeof(?), 1 << 62', [7, true, 0.5]);
+    assert.deepEqual(types, [['integer', 'integer', 'real', 2 ** 62]]);
+  });
+
+  it('restores the snapshots of release 1.2.0', () => {
+    const stored = readFileSync(new URL('snapshot-1.2.0.json', import.meta.url), 'utf8');
+    const subject = new Subject(new SqlMachine(JSON.parse(stored) as SqlState));
+    // The table has a foreign key that its rows break, and a default in double quotes.
+    assert.deepEqual(subject.do('INSERT INTO t (a) VALUES (8)', 'SELECT a, b FROM t'), [
+      [7, 'é'],
+      [8, 'none'],
+    ]);
   });
 });

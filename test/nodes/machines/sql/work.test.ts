@@ -1,18 +1,19 @@
 /** Checks the bound on a statement's work against an oracle: a SQL function that counts the rows a query visits. */
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { DatabaseFile, loadSqlite, type Connection } from '../../../../nodes/machines/sql/databases.ts';
+import { openDatabase, type Connection } from '../../../../nodes/machines/sql/databases.ts';
+import { rowsOf } from '../../../../nodes/machines/sql/instructions.ts';
 import { programOf, rowsVisitedMax, valueBytesMax, workOf } from '../../../../nodes/machines/sql/work.ts';
 
 const sizes = { a: 7, b: 5, c: 3, d: 0 } as const;
 
 function connect(): Connection {
-  const connection = new DatabaseFile().open();
+  const connection = openDatabase();
   for (const [table, size] of Object.entries(sizes)) {
-    connection.run(`CREATE TABLE ${table} (x, y)`);
-    for (let at = 0; at < size; at++) connection.run(`INSERT INTO ${table} VALUES (${at % 2}, ${at})`);
+    connection.exec(`CREATE TABLE ${table} (x, y)`);
+    for (let at = 0; at < size; at++) connection.exec(`INSERT INTO ${table} VALUES (${at % 2}, ${at})`);
   }
-  connection.run('CREATE INDEX ax ON a (x); CREATE VIEW v AS SELECT DISTINCT x, y FROM a');
+  connection.exec('CREATE INDEX ax ON a (x); CREATE VIEW v AS SELECT DISTINCT x, y FROM a');
   return connection;
 }
 
@@ -25,10 +26,8 @@ function bound(connection: Connection, sql: string): number {
 /** Counts the visited rows by replacing `abs`, which the query calls for each of them. */
 function seen(connection: Connection, sql: string): number {
   let count = 0;
-  connection.create_function('tick', (_value) => ++count);
-  const statement = connection.prepare(sql.replaceAll('abs(', 'tick('));
-  while (statement.step());
-  statement.free();
+  connection.function('tick', (_value) => ++count);
+  rowsOf(connection, sql.replaceAll('abs(', 'tick('));
   return count;
 }
 
@@ -82,8 +81,6 @@ const { expression } = fc.letrec<{ expression: string; longer: string }>((tie) =
 }));
 
 describe('the work of a statement', () => {
-  before(loadSqlite);
-
   it('never exceeds the bound', async () => {
     const connection = connect();
     let least = Infinity;
@@ -129,15 +126,12 @@ describe('the work of a statement', () => {
 
   it('produces no value longer than the bound', async () => {
     const connection = connect();
-    connection.run("UPDATE a SET x = '''''', y = 'some text'");
+    connection.exec("UPDATE a SET x = '''''', y = 'some text'");
     await fc.assert(
       fc.property(expression, expression, fc.constantFrom('max', 'group_concat'), (inner, outer, gather) => {
         const sql = `SELECT ${gather}(${outer}) FROM (SELECT DISTINCT ${inner} AS x, y FROM a)`;
         const { valueBytes, bufferedBytes } = workOf(connection, programOf(connection, sql), sql.length);
-        const statement = connection.prepare(sql);
-        statement.step();
-        const length = String(statement.get()[0]).length;
-        statement.free();
+        const length = String(rowsOf(connection, sql)[0]![0]).length;
         assert(length <= (gather === 'max' ? valueBytes : bufferedBytes), `${sql}: ${length}`);
       }),
       { seed: 3, numRuns: Number(process.env['ORDEAL_FUZZ_RUNS'] ?? 100) },
