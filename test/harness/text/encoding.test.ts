@@ -37,4 +37,9 @@ describe('a text file', () => {
       saved('config.json', { version: 1 }, save);
       assert.throws(() => readConfig(folder()), /config\.json is malformed: .*is missing 'model'/);
     });
+
+  it('in Windows-1252 keeps the letters that other code pages replace, and those that Latin-1 lacks', () => {
+    const bytes = Buffer.from('Pe\xf1a;Ana\xefs;Leb\x9cuf;D\x92Aubign\xe9;Sim\xf5es;Wei\xdf;\x80', 'latin1');
+    assert.equal(textOf(bytes), 'Peña;Anaïs;Lebœuf;D’Aubigné;Simões;Weiß;€');
+  });
 });
