@@ -4,8 +4,9 @@
  * decimals. `exactText` turns it back into a number. A real string that looks like such a number gets one more suffix
  * letter, so distinct values stay distinct.
  *
- * The parser is ours because every line of a foreign JSON history goes through it: on 100,000 events, lossless-json 4.3
- * takes 1.8 times its CPU time, before the extra pass that it would need to escape those strings.
+ * The parser is ours because it notices duplicate fields, which JSON.parse hides even from a reviver, and because it is
+ * faster: every line of a foreign JSON history goes through it. On 100,000 events, a reviver that reads the source text takes
+ * 4 times its CPU time, or 1.3 times behind `mayBeRounded`, and lossless-json 4.3 takes 1.8 times.
  */
 import type { Json } from '../base/json.ts';
 
