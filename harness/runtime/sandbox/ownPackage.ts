@@ -42,7 +42,8 @@ const copiesByFolder = new Map<string, readonly string[]>();
 /** The paths below `folder` at which a sandbox that shows it would show Ordeal. */
 export function ordealIn(folder: string): readonly string[] {
   const source = realPathOf(folder);
-  const copies = copiesByFolder.getOrInsertComputed(source, installedIn);
+  const copies = copiesByFolder.get(source) ?? installedIn(source);
+  copiesByFolder.set(source, copies);
   return [realPathOf(projectFile('')), ...copies]
     .filter((copy) => copy.startsWith(`${source}/`) && existsSync(copy))
     .map((copy) => join(folder, relative(source, copy)));
