@@ -85,6 +85,11 @@ export function isSameAssignment(earlier: Assignment, now: Assignment): boolean 
   return isSameWork && (isSameSource ? isAlike : itemsKept === itemsMax);
 }
 
+/** Whether a whole class has handed in other files. One or two students may all have corrected theirs. */
+export function isAllNewWork(earlier: Assignment, now: Assignment): boolean {
+  return Math.min(earlier.work.length, now.work.length) > 2 && common(earlier.work, now.work) === 0;
+}
+
 /** An item is kept if it has its id, and has not had all its tests replaced. */
 function countKeptItems(earlier: Assignment, now: Assignment): number {
   const before = new Map(Object.entries(earlier.items));

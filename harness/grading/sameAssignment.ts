@@ -2,7 +2,7 @@
 import { dirname, resolve } from 'node:path';
 import type { Rubric } from '../contract/grading.ts';
 import { withTemporaryFolder } from '../runtime/temporaryFolder.ts';
-import { assignmentOf, isSameAssignment, type Assignment } from './assignment.ts';
+import { assignmentOf, isAllNewWork, isSameAssignment, type Assignment } from './assignment.ts';
 import { assignmentIn, otherAssignment } from './exports/folderOwner.ts';
 import { locateRubric, rubricFolder } from './rubrics/select.ts';
 import { stageTeacherFiles } from './rubrics/teacherFiles.ts';
@@ -33,8 +33,10 @@ export async function requireSameAssignment(
 ): Promise<void> {
   const earlier = assignmentIn(out);
   if (earlier === undefined || options.ownsOut === true) return;
-  // Mostly the rubric settles it, and the submissions need not be read twice.
-  if (rubric !== undefined && isSameAssignment(earlier, assignmentFor(rubric, [], [], options))) return;
+  // Mostly the teacher's own rubric settles it, and the submissions need not be read twice.
+  const stated = rubric && assignmentFor(rubric, [], [], options);
+  const isUntitled = stated === undefined || stated.builtIn !== undefined;
+  if (!isUntitled && isSameAssignment(earlier, stated)) return;
   const now = await withTemporaryFolder('ordeal-assignment-', async (scratch) => {
     const teacher = rubric && (await stageTeacherFiles(rubric, rubricFolder(options.rubric), scratch));
     const layout = layoutFor(rubric, teacher?.overlay);
@@ -63,7 +65,9 @@ export async function requireSameAssignment(
   });
   // Without a rubric, `--only` may add a submission from anywhere.
   const isAddition = rubric === undefined && options.only !== undefined;
-  if (!isSameAssignment(earlier, isAddition ? { ...now, sources: undefined } : now))
+  const isSame = isSameAssignment(earlier, isAddition ? { ...now, sources: undefined } : now);
+  // A built-in rubric has the same title in every lab.
+  if (!isSame || (isUntitled && options.only === undefined && isAllNewWork(earlier, now)))
     throw otherAssignment(options.out ?? 'grades', earlier);
 }
 

@@ -10,7 +10,7 @@ import { openCampaign } from '../campaign/workers.ts';
 import { UsageError } from '../contract/exit.ts';
 import { textIn, type GradedTrial, type Rubric } from '../contract/grading.ts';
 import type { Language } from '../contract/language.ts';
-import { message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
+import { joined, message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
 import type { Pace } from '../contract/pace.ts';
 import { searchName } from '../contract/statement.ts';
 import { mismatches } from '../directed/applicable.ts';
@@ -90,8 +90,11 @@ async function followRubric(file: string, folder: string, options: SimOptions): 
     .filter(({ program }) => isThisProgram(program))
     .map((item) => planItem({ folder: root, rubric, teacher }, item, 'netns'));
   const runnable = plans.filter(({ withheld, unimplemented }) => (withheld ?? unimplemented) === undefined);
-  if (runnable.every(({ item }) => item.tests === undefined))
-    throw new UsageError(message('self-check.no-tests'));
+  if (runnable.every(({ item }) => item.tests === undefined)) {
+    const why = plans.find(({ withheld }) => withheld !== undefined)?.withheld;
+    const reasons = why === undefined ? [] : [textIn(why, options.language ?? 'en')];
+    throw new UsageError(joined([message('self-check.no-tests'), ...reasons], ': '));
+  }
   const searches = searchesIn(rubric, runnable);
   if (options.test === searchName)
     return searches.length > 0 ? { tests: searches, notes: [] } : { notes: [] };

@@ -52,7 +52,7 @@ Ordeal then finds the leader there, and checks Raft's invariants, such as one le
   stateAtomic:
     'Read all its fields at one moment, under the lock that guards them: a single response can show that an invariant is broken.',
   stateRequired:
-    'The rubric requires this state: if it is missing or does not follow the node, you lose every item that checks it.',
+    'The rubric requires this state: if it is missing or does not follow the node, you cannot earn the items that check it.',
   faults: `The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
 nodes. A killed node restarts in the same folder, so its files survive.`,
   sizes:
@@ -111,7 +111,7 @@ Así Ordeal encuentra al líder y comprueba los invariantes de Raft, como que ha
   stateAtomic:
     'Lee todos sus campos en un mismo momento, con el cerrojo que los protege: una sola respuesta puede mostrar que se viola un invariante.',
   stateRequired:
-    'La rúbrica exige este estado: si falta o no refleja el nodo, pierdes todos los criterios que lo comprueban.',
+    'La rúbrica exige este estado: si falta o no refleja el nodo, no puedes obtener los criterios que lo comprueban.',
   faults: `Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
 caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus archivos.`,
   sizes:

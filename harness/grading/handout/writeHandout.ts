@@ -42,7 +42,7 @@ export function writeHandout(options: HandoutOptions, warn?: (warning: Phrase) =
   if (existsSync(out) && readdirSync(out).length > 0)
     throw new UsageError(message('folder-not-empty', { folder: resolve(out) }));
   const tools = new Toolchain(given, false).announced();
-  const rubric = given ?? assignmentFor(model);
+  const rubric = given ?? loadRubric(model);
   const source = options.rubric === undefined ? undefined : sourceOf(options.rubric, rubric);
   const own = readRubricFiles(rubric, source?.folder ?? '.');
   if (source?.kind === 'unit') {
@@ -118,10 +118,4 @@ function filesFor(
   if (starter === undefined) return handoutFiles(spec);
   const text = readFileSync(projectFile(`harness/grading/handout/${starter.source}`), 'utf8');
   return { [starter.name]: withCommentsIn(text, spec.language), ...handoutFiles(spec) };
-}
-
-/** The hand-out tells a Raft where to show its state, so a program that hides it is at fault. */
-function assignmentFor(model: string): Rubric {
-  const { items, ...rubric } = loadRubric(model);
-  return { ...rubric, ...(model === 'raft' && { state: { path: '/state', atomic: true } }), items };
 }

@@ -49,6 +49,22 @@ export function adaptRubric(rubric: Rubric, program: ProgramTraits): AdaptedRubr
   return { rubric: { ...rubric, items }, omitted };
 }
 
+/** For a program that chooses the faults or the guarantees of its random runs, and so does not claim what their items promise. */
+export function withoutRandomItems({ rubric, omitted }: AdaptedRubric): AdaptedRubric {
+  const why = {
+    en: 'is limited by the field "random" of submission.json',
+    es: 'está limitada por el campo "random" de submission.json',
+  };
+  const dropped = rubric.items.filter(({ random }) => random !== undefined);
+  return {
+    rubric: { ...rubric, items: rubric.items.filter((item) => !dropped.includes(item)) },
+    omitted: [
+      ...omitted.filter(({ id }) => !dropped.some((item) => item.id === id)),
+      ...dropped.map(({ id, title, points }) => ({ id, title, points, tests: [{ name: 'random', why }] })),
+    ],
+  };
+}
+
 /** The title of a built-in item, without a promise that its remaining tests do not try. */
 function testedTitle({ id, title, tests = [] }: RubricItem): Text {
   const clause = definitions[id]?.clause;
@@ -77,7 +93,7 @@ export function declaredProgram(
   return { model, options, nodes, profile, faults, offered: offeredBy(manifest) };
 }
 
-/** Optional features that some built-in rubric items test. */
+/** Optional features that some built-in rubric items test. An assignment demands them in all its items. */
 const features: OptionValues = { readRepair: 'sync', failover: 'highest-log' };
 
 /** As the hand-out says: a cas gets 409 only if the key held another value. */
@@ -119,5 +135,5 @@ export function standardAssignment(rubric: Rubric): Rubric {
     };
   });
   const { items: _, ...heading } = rubric;
-  return { ...heading, ...demands[model], items };
+  return { ...heading, ...(Object.keys(options).length > 0 && { options }), ...demands[model], items };
 }

@@ -5,12 +5,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DeclaredRefusals, ResponsePattern } from '../../contract/apiProfile.ts';
 import type { Cause } from '../../contract/cause.ts';
-import type { ProgramRules, Text } from '../../contract/grading.ts';
+import { refusals } from '../../contract/event.ts';
+import type { ProgramRules, Rubric, RubricItem, Text } from '../../contract/grading.ts';
 import { inEveryLanguage, message } from '../../contract/messages/index.ts';
 import type { ApiOverrides, Manifest, OperationOverride } from '../../contract/submission.ts';
 import { overridesOf } from '../../targets/submission/api.ts';
 import { nodesDefault } from '../../targets/submission/asModel.ts';
 import { baseModelOf } from '../../targets/submission/target.ts';
+import { rulesFor } from '../trials/plan.ts';
 import { statesRoutes } from './gradedManifest.ts';
 
 export interface Withholding {
@@ -21,23 +23,35 @@ export interface Withholding {
 /** These options change the requests and responses themselves. All others change only what is checked, or how long it may take. */
 export const optionsOfApi: readonly string[] = ['type', 'machine', 'resolve'];
 
-/** Undefined if the rubric grants, or overrules, all that `own` needs. */
-export function unmetNeed(own: Manifest, rules: ProgramRules): Withholding | undefined {
-  const grant = { ...layoutNeeded(own, rules), ...optionsNeeded(own, rules), ...apiNeeded(own, rules) };
-  if (Object.keys(grant).length > 0) return withholdingFor('rubric.not-granted', grant);
-  if (rules.proxy === undefined || (rules.proxy.run ?? own.proxy) !== undefined) return undefined;
+/** The rules that would let the program run. Empty if the rubric grants, or overrules, all that `own` needs. */
+export function rulesNeeded(own: Manifest, rules: ProgramRules): ProgramRules {
+  return { ...layoutNeeded(own, rules), ...optionsNeeded(own, rules), ...apiNeeded(own, rules) };
+}
+
+/** Undefined unless the rubric asks for a proxy, and nobody says how it starts. */
+export function missingProxy(own: Manifest, { proxy }: ProgramRules): Withholding | undefined {
+  if (proxy === undefined || (proxy.run ?? own.proxy) !== undefined) return undefined;
   return { why: inEveryLanguage(message('rubric.lacks-proxy')), cause: { kind: 'undeclared' } };
 }
 
-/** `grant` has the new values of the rubric's fields. JSON is also YAML, so the line fits either kind of file. */
+/**
+ * Gives the line with the new values of the rubric's fields, or undefined if `grant` is empty. JSON is also YAML, so it fits either
+ * kind of file.
+ */
 export function withholdingFor(
   code: 'rubric.not-granted' | 'rubric.not-checked',
   grant: ProgramRules,
-): Withholding {
-  const line = Object.entries(grant)
+  rubric: Rubric,
+  { program }: RubricItem,
+): Withholding | undefined {
+  const stated = rulesFor(rubric, program === undefined ? {} : { program });
+  const options = grant.options && { options: { ...stated.options, ...grant.options } };
+  const name = Object.entries({ ...grant, ...options })
     .map(([field, value]) => `"${field}": ${JSON.stringify(value)}`)
     .join(', ');
-  return { why: inEveryLanguage(message(code, { line })), cause: { kind: 'grant', name: line } };
+  if (name === '') return undefined;
+  const line = program === undefined ? name : message('rubric.in-program', { line: name, program });
+  return { why: inEveryLanguage(message(code, { line })), cause: { kind: 'grant', name } };
 }
 
 /** Even a rubric that was fitted to the program's own claims grants none of this, since it keeps faults from the data. */
@@ -59,7 +73,7 @@ function optionsNeeded(own: Manifest, rules: ProgramRules): ProgramRules {
     .map(({ name }) => [name, options[name]!] as const);
   return {
     ...(hasFixedSize && nodes !== nodesDefault && rules.nodes === undefined && { nodes }),
-    ...(needed.length > 0 && { options: { ...rules.options, ...Object.fromEntries(needed) } }),
+    ...(needed.length > 0 && { options: Object.fromEntries(needed) }),
   };
 }
 
@@ -69,9 +83,9 @@ function apiNeeded(own: Manifest, rules: ProgramRules): ProgramRules {
   const stated = overridesOf(rules);
   const refusing = Object.entries(operations).flatMap(([kind, operation]) => {
     const demanded = stated.operations?.[kind];
-    const refusals = operation?.refusals;
-    if (!refusals || demanded === null || !reliesOn(refusals, demanded?.refusals)) return [];
-    return [[kind, { refusals }] as const];
+    const declared = operation?.refusals;
+    if (!declared || demanded === null || !reliesOn(declared, demanded?.refusals)) return [];
+    return [[kind, { refusals: bothOf(demanded?.refusals ?? {}, declared) }] as const];
   });
   const needed: ApiOverrides = {
     ...(writes === 'leader' && stated.writes === undefined && { writes }),
@@ -80,13 +94,22 @@ function apiNeeded(own: Manifest, rules: ProgramRules): ProgramRules {
   return Object.keys(needed).length > 0 ? { api: { ...stated, ...needed } } : {};
 }
 
+/** The rubric's stay, since the other programs rely on them. */
+function bothOf(stated: DeclaredRefusals, own: DeclaredRefusals): DeclaredRefusals {
+  const lists = refusals.map((refusal) => {
+    const all = [stated[refusal] ?? [], own[refusal] ?? []].flat();
+    return [refusal, [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]] as const;
+  });
+  return Object.fromEntries(lists.filter(([, patterns]) => patterns.length > 0));
+}
+
 /**
  * Whether one of the program's own refusals would be misread. Beside the rubric's, it would go unchecked. If the rubric has none,
  * Ordeal guesses which errors are refusals, but takes any other response for a success.
  */
 function reliesOn(own: DeclaredRefusals, stated: OperationOverride['refusals']): boolean {
-  const patternsOf = (refusals: DeclaredRefusals): readonly ResponsePattern[] =>
-    Object.values(refusals).flat();
+  const patternsOf = (declared: DeclaredRefusals): readonly ResponsePattern[] =>
+    Object.values(declared).flat();
   if (!stated) return patternsOf(own).some(({ status = 200 }) => status < 400);
   return patternsOf(own).some((one) => !patternsOf(stated).some((other) => isDeepStrictEqual(one, other)));
 }

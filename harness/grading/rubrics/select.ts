@@ -15,7 +15,13 @@ import { readSubmission } from '../../targets/submission/manifest.ts';
 import { isFile } from '../../targets/submission/manifestFile.ts';
 import { interpretedLanguage } from '../simulation/language.ts';
 import { builtInUnitFolder, courseUnits, isUnit, unitNames } from '../units/index.ts';
-import { adaptRubric, declaredProgram, standardAssignment, type AdaptedRubric } from './adapt.ts';
+import {
+  adaptRubric,
+  declaredProgram,
+  standardAssignment,
+  withoutRandomItems,
+  type AdaptedRubric,
+} from './adapt.ts';
 import { courseOf } from './builtin/course.ts';
 import { rubrics } from './builtin/index.ts';
 import { readRubric } from './readRubric.ts';
@@ -83,5 +89,7 @@ export function defaultRubric(folder: string, network: NetworkKind): AdaptedRubr
   if (rubric === undefined) throw new UsageError(message('no-rubric', { model: manifest.model }));
   // The simulator can partition hard-coded ports, as namespaces can. A compiled program may turn out to need real processes.
   const isSimulated = interpretedLanguage(manifest.run) !== undefined;
-  return adaptRubric(rubric, declaredProgram(manifest, isSimulated ? 'netns' : network));
+  const adapted = adaptRubric(rubric, declaredProgram(manifest, isSimulated ? 'netns' : network));
+  const { faults: ownFaults, guarantees: ownGuarantees } = manifest.random ?? {};
+  return (ownFaults ?? ownGuarantees) === undefined ? adapted : withoutRandomItems(adapted);
 }

@@ -32,9 +32,8 @@ export interface Comparison {
 /** Undefined if the program takes every check of the item. */
 export function uncheckedIn(comparison: Comparison): Withholding | undefined {
   const grant = { ...withoutOperations(comparison), ...withEasierRuns(comparison) };
-  return Object.keys(grant).length > 0
-    ? withholdingFor('rubric.not-checked', grant)
-    : missingState(comparison);
+  const { rubric, item } = comparison;
+  return withholdingFor('rubric.not-checked', grant, rubric, item) ?? missingState(comparison);
 }
 
 /** A rubric that names the route asks every program there. */
@@ -89,6 +88,6 @@ function withEasierRuns({ rubric, item, rules, manifest, program, standard }: Co
     // The student would have chosen the guarantee.
     ...((rules.model ?? guarantee) === undefined && { model: manifest.model }),
     ...(variesSize && !takesPeerList(manifest) && { nodes: program.nodes }),
-    ...(lacksSiblings && { options: { ...rules.options, resolve: 'lww' } }),
+    ...(lacksSiblings && { options: { resolve: 'lww' } }),
   };
 }

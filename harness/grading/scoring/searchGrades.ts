@@ -45,9 +45,11 @@ export function afterSearches(grades: Grades, promises: readonly PricedPromise[]
   return searched;
 }
 
-/** Whether the promise's search ended without a result. One in which a node crashed has played its runs, and found that. */
+/** Whether the promise's search ended without a result. One that goes on after a node's crash has found that crash. */
 function isUnchecked({ trial }: PricedPromise): boolean {
-  return trial?.outcome === 'undecided' && trial.crashOutput === undefined;
+  return (
+    trial?.outcome === 'undecided' && (trial.crashOutput === undefined || trial.cause?.kind === 'search')
+  );
 }
 
 /** A reason not to charge the promise, from its search or from any other failure of the program. */

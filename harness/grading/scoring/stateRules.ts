@@ -19,19 +19,22 @@ const allFields: readonly FieldGroup[] = [
   [['"log"', '"commit"'], 'log-matching'],
 ];
 
-/** If the rubric sets `state`, hiding it loses every item that a broken invariant could cost. `trials` are the item's own. */
+/** If the rubric names the route of the `state`, hiding it loses every item that a broken invariant could cost. `trials` are the item's own. */
 export function stateFault(
   rubric: Rubric,
   item: RubricItem,
   trials: readonly GradedTrial[],
-): Pick<ItemGrade, 'status' | 'points' | 'why'> | undefined {
+): Pick<ItemGrade, 'status' | 'points' | 'why' | 'cause'> | undefined {
   const { state, model } = rulesFor(rubric, item);
   if (state === undefined || !dependsOnState(rubric, item)) return undefined;
   const isRaft = implementsRaft(baseModelNamed(model ?? noModelName));
   // A rubric names `applied` for a Raft whose log and vote cannot be seen.
   const ofRaft = typeof state === 'object' && state.applied !== undefined ? [roleAndTerm] : allFields;
-  const why = missingState(trials, typeof state === 'string' ? state : state.path, isRaft ? ofRaft : []);
+  const path = typeof state === 'string' ? state : state.path;
+  const why = missingState(trials, path, isRaft ? ofRaft : []);
   if (why === undefined) return undefined;
+  // A rubric that names no route may come with a statement that never asked for one.
+  if (path === undefined) return { status: 'withheld', points: 0, why, cause: { kind: 'undeclared' } };
   return trials.every(mayBeTooShort)
     ? { status: 'withheld', points: 0, why: tooShort }
     : { status: 'failed', points: 0, why };
@@ -64,7 +67,13 @@ function missingState(
   neededFields: readonly FieldGroup[],
 ): Text | undefined {
   const route = path === undefined ? '"state"' : `GET ${path}`;
-  if (trials.every(({ invariants }) => invariants === undefined))
+  const isAbsent = trials.every(({ invariants }) => invariants === undefined);
+  if (isAbsent && path === undefined)
+    return {
+      en: `this item needs the nodes' state, but submission.json has no "state" whose route returns a JSON object`,
+      es: 'este criterio necesita el estado de los nodos, pero submission.json no tiene un "state" cuya ruta devuelva un objeto JSON',
+    };
+  if (isAbsent)
     return {
       en: `this item needs the nodes' state, but ${route} returned no JSON object`,
       es: `este criterio necesita el estado de los nodos, pero ${route} no devolvió ningún objeto JSON`,

@@ -57,7 +57,9 @@ export function pathsIn(folder: string): readonly string[] {
 
 /** `grade .` writes its results inside the submission. If they counted, it could never resume. */
 export function isGradeFolder(path: string): boolean {
-  return basename(path) === 'grades' && existsSync(join(path, 'journal.jsonl'));
+  // The record of the assignment is written first. Earlier releases wrote none.
+  const signs = ['.ordeal-assignment.json', 'journal.jsonl'];
+  return basename(path) === 'grades' && signs.some((name) => existsSync(join(path, name)));
 }
 
 export function stopIfAborted(signal: AbortSignal | undefined): void {

@@ -18,10 +18,18 @@ import {
 import { inEveryLanguage, message } from '../../contract/messages/index.ts';
 import { claimsClockSkew, type Manifest, type Submission } from '../../contract/submission.ts';
 import type { ProgramTraits } from '../../directed/applicable.ts';
+import { overridesOf } from '../../targets/submission/api.ts';
+import { takesPeerList } from '../../targets/submission/placeholders.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { conflictWith } from '../rubrics/fit.ts';
 import { gradedManifest } from '../rubrics/gradedManifest.ts';
-import { layoutNeeded, unmetNeed, withholdingFor, type Withholding } from '../rubrics/needs.ts';
+import {
+  layoutNeeded,
+  missingProxy,
+  rulesNeeded,
+  withholdingFor,
+  type Withholding,
+} from '../rubrics/needs.ts';
 import { requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
 import { uncheckedIn } from '../rubrics/unchecked.ts';
 import { simulatedLanguage, type SimulatedLanguage } from '../simulation/language.ts';
@@ -67,19 +75,19 @@ export function planItem(
   const manifest =
     teacher === undefined ? claimedManifest(own, crashes) : gradedManifest(own, rules, item, isTeachers);
   const plan: ItemPlan = {
-    item,
+    item: withOpenSizes(item, manifest),
     language: simulatedLanguage(manifest.run),
     ...programOptions(graded, item, submission, manifest, network),
     ...withheldForTool(manifest),
   };
-  const need = ownAdapterIn(submission, rules) ?? (isTeachers ? undefined : needOf(own, teacher && rules));
+  const need = ownAdapterIn(submission, rules) ?? (isTeachers ? undefined : needOf(own, graded, item, rules));
   if (need !== undefined) return { ...plan, withheld: need.why, cause: need.cause };
   if (teacher === undefined) return plan;
 
   const adapter = description?.adapter ?? teacher.adapters.get(rulesFor(rubric, item).client ?? '');
   // The trials of an invalid manifest report what is wrong with it.
   const program = orElse(() => declaredProgram(manifest, network, adapter), undefined);
-  const fitted = program === undefined ? plan : withApplicableTrials(plan, program, graded);
+  const fitted = program === undefined ? plan : withApplicableTrials(plan, program, graded, rules);
   if (fitted.withheld !== undefined || fitted.unimplemented !== undefined) return fitted;
   const conflict = conflictWith(manifest, rules.nodes, fitted.item);
   if (conflict !== undefined) return { ...fitted, withheld: conflict };
@@ -122,11 +130,22 @@ function ownAdapterIn({ manifest, manifestFile }: Submission, rules: ProgramRule
   return { why: inEveryLanguage(message('grading-refuses-adapter', { client })), cause: { kind: 'adapter' } };
 }
 
-/** `rules` are undefined for a rubric that was fitted to the program. */
-function needOf(own: Manifest, rules: ProgramRules | undefined): Withholding | undefined {
-  if (rules !== undefined) return unmetNeed(own, rules);
-  const grant = layoutNeeded(own, {});
-  return Object.keys(grant).length > 0 ? withholdingFor('rubric.not-granted', grant) : undefined;
+/** What keeps the program of a student's manifest from running under the rubric. */
+function needOf(
+  own: Manifest,
+  { rubric, teacher }: GradedProgram,
+  item: RubricItem,
+  rules: ProgramRules,
+): Withholding | undefined {
+  const grant = teacher === undefined ? layoutNeeded(own, rules) : rulesNeeded(own, rules);
+  return withholdingFor('rubric.not-granted', grant, rubric, item) ?? missingProxy(own, rules);
+}
+
+/** Its random runs keep their other sizes only if the manifest leaves the size open. */
+function withOpenSizes(item: RubricItem, manifest: Manifest): RubricItem {
+  const isOpen = (manifest.nodes ?? manifest.random) === undefined && takesPeerList(manifest);
+  if (item.random?.variesSize !== true || isOpen) return item;
+  return { ...item, random: { ...item.random, variesSize: false } };
 }
 
 /** Leaves out the trials that the program cannot take. If that leaves none, the plan says why. */
@@ -134,6 +153,7 @@ function withApplicableTrials(
   plan: ItemPlan,
   program: ProgramTraits,
   { description }: GradedProgram,
+  rules: ProgramRules,
 ): ItemPlan {
   const { omission, isEmpty, lacks, item } = requiredTrials(plan.item, program);
   // An operation that the teacher's description of a program leaves out may still exist.
@@ -141,7 +161,9 @@ function withApplicableTrials(
     const why = message('description.lacks-operation', { operations: lacks.join(', ') });
     return { ...plan, withheld: inEveryLanguage(why), cause: { kind: 'description' } };
   }
-  if (isEmpty && lacks.length > 0) return { ...plan, unimplemented: notOffered(lacks) };
+  // No student can offer an operation that the rubric removes.
+  const unoffered = lacks.filter((kind) => overridesOf(rules).operations?.[kind] !== null);
+  if (isEmpty && unoffered.length > 0) return { ...plan, unimplemented: notOffered(unoffered) };
   if (isEmpty) return { ...plan, withheld: plan.withheld ?? noTestApplies(omission) };
   return { ...plan, item, ...(omission.tests.length > 0 && { omission }) };
 }

@@ -45,6 +45,9 @@ const inconclusive: readonly (TrialOutcome | undefined)[] = ['disturbed', 'undec
 /** Operations per second. The default, 500, keeps more than a core busy with a Python program. */
 const rateAfterSeeds = 50;
 
+/** The sizes that some simulated seeds would have had (campaign/sizes.ts). */
+const largerSizes = [4, 5];
+
 const worksOnlySimulated: Text = {
   en: 'the program works in the simulator, but not on real processes',
   es: 'el programa funciona en el simulador, pero no con procesos reales',
@@ -63,8 +66,9 @@ export async function runPlanned(
   const passed: GradedTrial[] = [];
   let notSimulated: NotSimulated | undefined;
   let notRun: GradedTrial | undefined;
-  const ranInOwnGuest = (): boolean => notSimulated === undefined && passed[0]?.whyNative === undefined;
-  for (const [runtime, variant] of attemptsOf(trial, context, ranInOwnGuest)) {
+  const wasSimulated = (): boolean => notSimulated === undefined;
+  const ranInOwnGuest = (): boolean => wasSimulated() && passed[0]?.whyNative === undefined;
+  for (const [runtime, variant] of attemptsOf(trial, context, { ranInOwnGuest, wasSimulated })) {
     const result = await runOnce(variant, runtime, context);
     if (result === undefined) return undefined;
     if ('whyNot' in result) notSimulated = result;
@@ -130,15 +134,16 @@ function asSecondOpinion(trial: PlannedTrial, { language }: ItemContext): Planne
 function* attemptsOf(
   trial: PlannedTrial,
   { language }: ItemContext,
-  ranInOwnGuest: () => boolean,
+  { ranInOwnGuest, wasSimulated }: Readonly<Record<'ranInOwnGuest' | 'wasSimulated', () => boolean>>,
 ): Generator<readonly [Runtime, PlannedTrial], void, void> {
   if (trial.needsBoth !== true) return yield* trial.runtimes.map((runtime) => [runtime, trial] as const);
   yield ['sim', trial];
-  // The seeds cannot show a race between two system calls, so the real run has to search at the full rate.
-  if (!hasOwnGuest(language)) return yield ['process', trial];
   // Even without the seeds, a violation in the run that `startEarly` made must count.
-  yield ['process', afterSeeds(trial)];
-  if (!ranInOwnGuest()) yield ['process', trial];
+  if (hasOwnGuest(language)) yield ['process', afterSeeds(trial)];
+  // The seeds cannot show a race between two system calls, so the real run has to search at the full rate.
+  if (!hasOwnGuest(language) || !ranInOwnGuest()) yield ['process', trial];
+  if (trial.variesSize !== true || wasSimulated()) return;
+  for (const nodes of largerSizes) yield ['process', { ...trial, options: { ...trial.options, nodes } }];
 }
 
 /** Whether the trial is a directed test that will be simulated. */

@@ -1,5 +1,6 @@
 /** Runs the search of a program's promises: in the simulator or, if that cannot complete it, on real processes. */
 import type { Cause } from '../../contract/cause.ts';
+import { existsSync } from 'node:fs';
 import { textIn, type GradedTrial } from '../../contract/grading.ts';
 import { inEveryLanguage, message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { searchName } from '../../contract/statement.ts';
@@ -80,18 +81,25 @@ async function searchReal(trial: PlannedTrial, context: ItemContext): Searched {
   const seeds = Array.from({ length: count }, (_, at) => first + at);
   // Without namespaces, the clusters might want the same ports.
   const together = context.program.network === 'netns' && ({ isSideBySide: true } as const);
-  await runJobs(seeds, { jobs: together ? realRunsAtOnce : 1, signal }, async (seed) => {
+  const play = async (seed: number): Promise<void> => {
     const one = { ...trial, ...together, options: { ...trial.options, seed } };
     const run = await runOnce(one, 'process', drawing);
     if (run === undefined || 'whyNot' in run) return;
     runs.push(run);
     if (run.brokenPromise !== undefined || run.outcome === 'broken') settled.abort();
-  });
+  };
+  // Each would otherwise build the program for itself.
+  while (seeds.length > 0 && !signal.aborted && awaitsBuild(context)) await play(seeds.shift()!);
+  await runJobs(seeds, { jobs: together ? realRunsAtOnce : 1, signal }, play);
   return context.signal?.aborted === true ? undefined : verdictOfRealRuns(runs);
 }
 
+function awaitsBuild({ equipped, buildCache = '' }: ItemContext): boolean {
+  return equipped?.program.commands.build !== undefined && !existsSync(buildCache);
+}
+
 /** As in the simulator, runs without evidence are set aside while they are fewer than half. There is at least one run. */
-export function verdictOfRealRuns(runs: readonly GradedTrial[]): GradedTrial {
+function verdictOfRealRuns(runs: readonly GradedTrial[]): GradedTrial {
   const deciding = runs.find(({ brokenPromise }) => brokenPromise !== undefined) ?? runs.find(isVoid);
   if (deciding !== undefined) return deciding;
   const others = runs.filter(({ outcome }) => outcome !== 'held');

@@ -87,7 +87,7 @@ const messageLogMebibytes = '1';
 
 type Trial = Pick<PlannedTrial, 'name' | 'options' | 'hasFaults'>;
 
-/** Returns undefined if interrupted. However it ends, its run folders keep only the files that the program changed. */
+/** Returns undefined if interrupted. Its run folders are then removed, and otherwise keep only the files that the program changed. */
 export function runTrial(trial: Trial, context: TrialContext): Promise<GradedTrial | undefined> {
   const folders: string[] = [];
   const originals = [context.buildCache, context.program.submission].filter((each) => each !== undefined);
@@ -95,7 +95,13 @@ export function runTrial(trial: Trial, context: TrialContext): Promise<GradedTri
     () => {
       for (const folder of folders) removeUnchangedFiles(folder, originals);
     },
-    () => runAndJudge(trial, context, (folder) => folders.push(folder)),
+    async () => {
+      const graded = await runAndJudge(trial, context, (folder) => folders.push(folder));
+      if (graded === undefined)
+        for (const folder of folders.splice(0))
+          rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+      return graded;
+    },
   );
 }
 
@@ -226,10 +232,7 @@ async function execute(
   if (deadline?.aborted === true) return pastDeadline;
   // A batch scheduler signals the worker directly, possibly before it signals this process.
   const isCutShort = checked?.interrupted === true;
-  if (error instanceof Interrupted || (isCutShort && error === undefined)) {
-    if (checked !== undefined) rmSync(checked.result.folder, { recursive: true, force: true });
-    return undefined;
-  }
+  if (error instanceof Interrupted || (isCutShort && error === undefined)) return undefined;
   // A violation in a whole run counts even if the run could not be stored. A write error cuts a run short.
   if (checked !== undefined && !isCutShort && (error === undefined || checked.result.valid === false))
     return checked.result;

@@ -121,6 +121,24 @@ describe('the output folder of a grading', () => {
     await assertRefused(optionsWith({ rubric: 'leader-follower' }), /another assignment/);
   });
 
+  it('is left alone by new work from a whole class, under a built-in rubric or none', async () => {
+    for (const [at, rubric] of [{}, { rubric: 'quorum' }].entries()) {
+      const options = { ...withoutRubric('class'), ...rubric, out: join(folder(), `grades-${at}`) };
+      handIn('class', '1', ['ana', 'bo', 'cy']);
+      await grade(options);
+      handIn('class', '2', ['ana', 'bo']);
+      await grade(options);
+      handIn('class', '3', ['ana', 'bo', 'cy']);
+      await assertRefused(options, /grades of another assignment/);
+    }
+  });
+
+  it('is no part of the submission that holds it', async () => {
+    const options = { ...optionsWith(), submissions: [at('class/ana')], out: at('class/ana/grades') };
+    const [first, second] = [await grade(options), await grade(options)];
+    assert.equal(first.submissions[0]!.hash, second.submissions[0]!.hash);
+  });
+
   it('may be moved, and get files from the teacher', async () => {
     await gradeLab();
     writeFiles(folder(), { 'kept/.keep': '', 'grades/notes.txt': '' });

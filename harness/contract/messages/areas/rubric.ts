@@ -66,6 +66,10 @@ export const rubricMessages = {
     es: ({ line }) =>
       `el programa solo puede pasar por todas las comprobaciones de este criterio si la rúbrica tiene: ${line}`,
   }),
+  'rubric.in-program': entry<Texts<'line' | 'program'>>({
+    en: ({ line, program }) => `${line}, under programs.${program}`,
+    es: ({ line, program }) => `${line}, dentro de programs.${program}`,
+  }),
   'rubric.lacks-proxy': entry({
     en: () => 'the rubric asks for a proxy, but submission.json has no "proxy" that says how to start it',
     es: () => 'la rúbrica pide un proxy, pero submission.json no tiene un "proxy" que indique cómo iniciarlo',

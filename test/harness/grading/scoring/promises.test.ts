@@ -113,9 +113,9 @@ describe('marking with a search', () => {
       '? 20 28',
     ],
     [
-      'withholds the most costly item if a compiled program reached that limit',
-      { facts: { ...cutShort, crashOutput: '', isAtLimit: true } },
-      '8 20 ?',
+      'withholds every item if a compiled program reached that limit, which ends the search',
+      { facts: { ...cutShort, crashOutput: '', isAtLimit: true, cause: { kind: 'search' } } },
+      '? ? ?',
     ],
     ['charges no crash if that item is lost', { tests: { small: fails }, facts: crash }, '0 20 28'],
     [

@@ -148,10 +148,10 @@ describe('a rubric that requires the state', () => {
       /GET \/debug returned/,
     ],
     [
-      "names the field if the route is the student's",
+      'withholds the item if it leaves the route to the student',
       { ...lenient, state: {} },
       [hidden],
-      /but "state" returned/,
+      /^0 withheld .*submission.json has no "state"/,
     ],
     [
       'asks for no fields of another model',

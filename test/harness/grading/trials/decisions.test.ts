@@ -267,3 +267,29 @@ describe('a program that stops serving', () => {
     assert.deepEqual(statuses(grades), ['vacuous', 'blocked']);
   });
 });
+
+describe('a random run of several sizes', () => {
+  it('is made on four and five real nodes too, unless it was simulated or the size is fixed', async () => {
+    const sizesOf = (simulate: Simulate, fields = {}) =>
+      withTemporaryFolder('ordeal-test-', async (folder) => {
+        const sizes = new Set<number>();
+        const runners = runnersOf(simulate, held, held);
+        const items = [item('faults', { random: { simulatedSeeds: 3, variesSize: true } })];
+        await gradeIn(
+          folder,
+          { items, ...fields },
+          {
+            ...runners,
+            runReal: (trial, context) => {
+              if (trial.seeds !== undefined) sizes.add(trial.options.nodes ?? 3);
+              return runners.runReal(trial, context);
+            },
+          },
+        );
+        return [...sizes];
+      });
+    assert.deepEqual(await sizesOf(refused), [3, 4, 5]);
+    assert.deepEqual(await sizesOf(correct), [3]);
+    assert.deepEqual(await sizesOf(refused, { nodes: 3 }), [3]);
+  });
+});

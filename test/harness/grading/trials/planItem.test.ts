@@ -254,6 +254,29 @@ describe('the plan of an item', () => {
         assert.deepEqual([granted.withheld, granted.unchecked], [undefined, undefined]);
       });
 
+    it("gets a line that keeps the rubric's refusals and options, and says where it goes", async () => {
+      submit({ model: 'raft', ...cas({ unmet: { status: 412 } }) });
+      assert.match(
+        (await planOf(loadRubric('raft'), 'starts')).cause!.name!,
+        /\[{"status":409},{"status":412}\]/,
+      );
+      submit({ model: 'crdt', options: { type: 'g-set' } });
+      const items = [
+        { id: 'a', title: 'A', points: 1, program: 'crdt', random: {}, options: { sync: 'delta' } },
+      ];
+      const programs = { crdt: { model: 'crdt', options: { syncInterval: 100 } } };
+      assert.match(
+        textIn((await planOf({ title: 'R', programs, items }, 'a')).withheld!, 'en'),
+        /"options": {"syncInterval":100,"type":"g-set"}, under programs\.crdt$/,
+      );
+    });
+
+    it('loses no item for an operation that the rubric removes', async () => {
+      submit({ model: 'raft' });
+      const plan = await planOf({ ...loadRubric('raft'), api: { operations: { cas: null } } }, 'whole');
+      assert.match(textIn(plan.withheld!, 'en'), /^no test applies/);
+    });
+
     it('is withheld if the rubric asks for a proxy or a state that it does not declare', async () => {
       submit({ model: 'leader-follower' });
       assert.equal((await planOf(loadRubric('election'), 'starts')).cause?.kind, 'undeclared');
@@ -300,6 +323,13 @@ describe('the plan of an item', () => {
   });
 
   describe('under the default rubric', () => {
+    it('is left out if the program chooses the faults of its random runs', () => {
+      submit({ model: 'raft', random: { faults: ['slow'] } });
+      const { rubric, omitted } = defaultRubric(ana(), 'links');
+      assert(rubric.items.every(({ random }) => random === undefined));
+      assert.equal(omitted.find(({ id }) => id === 'faults')?.points, 15);
+    });
+
     it('is withheld for a proxy, which no fault would reach', () => {
       submit({ model: 'raft', proxy: { run: ['node', 'node.mjs'] } });
       const { rubric } = defaultRubric(ana(), 'links');

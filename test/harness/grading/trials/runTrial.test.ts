@@ -67,7 +67,7 @@ describe('a trial', () => {
       assert.equal(await done, undefined);
       const left = readdirSync(at('runs'), { recursive: true, encoding: 'utf8' });
       assert.deepEqual(
-        left.filter((path) => path.endsWith('video.mp4')),
+        left.filter((path) => path !== 'latest'),
         [],
       );
     });
