@@ -5,8 +5,7 @@
  */
 import { logOffsets } from '../harness/checkers/objects/index.ts';
 import { fromState, perKeyGroups, type Generator, type Invocation } from '../harness/generator/index.ts';
-import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
-import { applies } from '../harness/contract/revisions.ts';
+import type { Workload } from '../harness/generator/workload.ts';
 import { log } from '../harness/specs/log.ts';
 import { jsonOf, moved, offsetOf, pageOf, type Offset } from '../harness/specs/offsets.ts';
 import { checkerOf } from '../harness/verdict/levels.ts';
@@ -29,7 +28,7 @@ export const kafka: Workload = {
     perKeyGroups({
       groups: groupsOf(options),
       key: (index) => `k${index}`,
-      generator: () => oneLog(options),
+      generator: oneLog,
       operationsMax,
     }),
   finalGenerator: finalPolls,
@@ -56,18 +55,17 @@ const initialState: Progress = { sent: 0, next: new Map() };
 
 type Context = Parameters<Generator['next']>[0];
 
-function oneLog({ revision }: WorkloadOptions): Generator {
-  // A new process may be at another node, which need not know the offsets that its predecessor saw.
-  const isPerProcess = applies('every-node-asked', revision);
+function oneLog(): Generator {
   return fromState(initialState, {
     next: (state, context) => {
       const thread = context.prng.pick(context.free);
-      return nextOperation(state, thread, isPerProcess ? context.processOf(thread) : thread, context);
+      // A new process may be at another node, which need not know the offsets that its predecessor saw.
+      return nextOperation(state, thread, context.processOf(thread), context);
     },
-    update: (state, event, context) => {
+    update: (state, event) => {
       const { process } = event;
       if (process === 'nemesis') return state;
-      return afterEvent(state, event, isPerProcess ? process : context.threadOf(process));
+      return afterEvent(state, event, process);
     },
   });
 }

@@ -9,7 +9,6 @@ import { set as setSpec } from '../harness/specs/set.ts';
 import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
 import { assert } from '../harness/base/assert.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
-import { applies } from '../harness/contract/revisions.ts';
 import { removedElement } from './edgeCases.ts';
 
 /** A key is retired after about this many operations, which keeps sets small. */
@@ -60,8 +59,7 @@ interface SetState {
   readonly present: readonly number[];
 }
 
-function oneSet(onlyReads: OnlyReads, { service, revision }: WorkloadOptions): Generator {
-  const isSpaced = applies('spaced-elements', revision);
+function oneSet(onlyReads: OnlyReads, { service }: WorkloadOptions): Generator {
   const removes = service?.supports('remove') ?? true;
   return fromState<SetState>(
     { added: 0, present: [] },
@@ -78,7 +76,7 @@ function oneSet(onlyReads: OnlyReads, { service, revision }: WorkloadOptions): G
           return { op: { f: 'remove', value: element, thread }, state: { ...state, present } };
         }
         const added = state.added + 1;
-        const value = isSpaced ? spacing * state.added : added;
+        const value = spacing * state.added;
         return { op: { f: 'add', value, thread }, state: { ...state, added } };
       },
       update: (state, { type, f, value }) =>

@@ -1,5 +1,4 @@
 /** Shared code for transactional workloads: key selection and final reads. */
-import { applies } from '../harness/contract/revisions.ts';
 import { delay, fromState, type Generator } from '../harness/generator/index.ts';
 import type { Op } from '../harness/contract/event.ts';
 import type { UsedKey, Workload, WorkloadOptions } from '../harness/generator/workload.ts';
@@ -109,7 +108,7 @@ interface FinalReadState {
 }
 
 /** Transactions that read the final keys in batches, retrying each batch until it succeeds. */
-function readAllKeys({ revision, stretch = 1 }: WorkloadOptions, keys: readonly UsedKey[]): Generator {
+function readAllKeys({ stretch = 1 }: WorkloadOptions, keys: readonly UsedKey[]): Generator {
   const chosen = finalKeys(keys);
   const count = Math.ceil(chosen.length / keysInFinalRead);
   const txnOf = (group: number): readonly Json[] =>
@@ -140,7 +139,5 @@ function readAllKeys({ revision, stretch = 1 }: WorkloadOptions, keys: readonly 
     },
   );
   // Without pauses, a brief conflict or a rate limit would use up all attempts within milliseconds.
-  return applies('paced-final-transactions', revision) && count > 0
-    ? delay((finalRetryMs * stretch) / count, reads)
-    : reads;
+  return count > 0 ? delay((finalRetryMs * stretch) / count, reads) : reads;
 }

@@ -20,6 +20,11 @@ export function codeIdentity(): string {
   return known;
 }
 
+/** The version in what `codeIdentity` has returned. */
+export function releaseIn(identity: string): string {
+  return identity.split('+')[0]!;
+}
+
 function ownSourceHash(): string {
   const isCheckout = existsSync(projectFile('harness/index.ts'));
   return isCheckout ? sourceHash(projectFile('')) : readFileSync(projectFile(sourceHashFile), 'utf8');

@@ -16,14 +16,13 @@ import type { Plan } from '../engine/plan.ts';
 import { withFallback } from './fallback.ts';
 import { rethrowUnsupported } from './programCampaign.ts';
 import { validate, type SimOptions } from './simulate.ts';
-import { withNewestUnlessSeeded } from './trials/profileName.ts';
 import { planTrial } from './trials/trialPlan.ts';
 import { effectiveOptions } from './userOptions.ts';
 import { openCampaign } from './workers.ts';
 
 /** It loads a user's test file, so call it in a worker. Throws UsageError. */
 export async function requireAccepted(flags: SimFlags): Promise<void> {
-  const options = withNewestUnlessSeeded(effectiveOptions(flags));
+  const options = effectiveOptions(flags);
   validate(options);
   await withFallback(
     () => requireOpened(options),

@@ -3,7 +3,7 @@ import type { System } from '../contract/system.ts';
 import type { Concurrency, RunSettings } from '../contract/runOptions.ts';
 import { flagArgs } from '../text/flags.ts';
 import { rotationOf } from './rotation.ts';
-import type { Campaign } from './trials/trialPlan.ts';
+import { directedProfile, type Campaign } from './trials/trialPlan.ts';
 import { shellCommand } from '../text/shellQuote.ts';
 import { withoutFile } from '../latency/file.ts';
 import { planRun } from '../engine/plan.ts';
@@ -16,7 +16,7 @@ import type { Isolation } from '../guests/transport.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { maelstromProfile } from './trials/maelstromProfile.ts';
-import { directedProfile, formatProfile, parseProfile } from './trials/profileName.ts';
+import { profileNameIn, withRelease } from './trials/profileName.ts';
 
 /** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
 export interface CampaignOptions {
@@ -64,6 +64,8 @@ export interface CampaignOptions {
   readonly hasDefaultTimeLimit?: true;
   /** Not a flag: this seed has the profile `maelstrom`, instead of its turn. */
   readonly measuredSeed?: number;
+  /** Not a flag, and never stored: the release that ran the seeds, which for merged shards need not be this one. */
+  readonly release?: string;
 }
 
 export const simDefaults = { seeds: 100, timeLimit: 8, slowTimeLimit: 3 } as const;
@@ -189,13 +191,12 @@ export function campaignFor<Model extends System>(
     ...(schedule !== undefined && { entries: config.schedule }),
   };
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
-  const { revision } = parseProfile(flags.profile);
   const profiles = rotationOf(plan, withBin(flags));
   const isSizeOpen = target.countsPeers === true && (flags.nodes ?? schedule) === undefined && !isDeployed;
   const sizes = isSizeOpen && description.leadership.value === 'elected' && { variesSize: true as const };
   const { measuredSeed } = flags;
   const warnings = scheduleWarnings(model, config);
-  return { target, settings, ...sizes, ...bursts, profiles, revision, measuredSeed, warnings };
+  return { target, settings, ...sizes, ...bursts, profiles, measuredSeed, warnings };
 }
 
 export interface RepeatedSeeds {
@@ -203,16 +204,14 @@ export interface RepeatedSeeds {
   /** Default: 1. */
   readonly seeds?: number;
   readonly profile?: string | undefined;
-  /** Without it, `profile` is written as it is. */
-  readonly revision?: number | undefined;
   /** Set for a directed test that a campaign ran beside its seeds. */
   readonly test?: string | undefined;
 }
 
-/** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash@2`, plus any other flags given. */
+/** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash@RELEASE`, plus any other flags given. */
 export function simReproLine(
   given: Partial<CampaignOptions>,
-  { seed, profile, revision, seeds = 1, test }: RepeatedSeeds,
+  { seed, profile, seeds = 1, test }: RepeatedSeeds,
 ): string {
   const flags = test === undefined ? given : { ...given, test };
   // A user's test or a schedule may have another default.
@@ -221,17 +220,14 @@ export function simReproLine(
   // With the flag, a campaign needs no failover, and the profile `failover` gets no turn.
   const isCampaign = (profile === undefined || seeds > 1) && flags.test === undefined;
   // That profile has the default of a real run.
-  const isMeasured = parseProfile(profile).name === maelstromProfile.name;
+  const isMeasured = profileNameIn(profile) === maelstromProfile.name;
   const isOmitted = isCampaign || isMeasured ? flags.hasDefaultTimeLimit === true : isDefault;
   const timeLimit = isOmitted ? undefined : flags.timeLimit;
   const { args = [] } = flags;
   const runs =
     flags.test === undefined
-      ? { seeds, profile: profile && formatProfile(profile, revision) }
-      : {
-          ...(seeds > 1 && { seeds }),
-          profile: formatProfile(directedProfile, parseProfile(flags.profile).revision),
-        };
+      ? { seeds, profile: profile && withRelease(profile, flags.release) }
+      : { ...(seeds > 1 && { seeds }), profile: withRelease(directedProfile, flags.release) };
   const sandbox = flags.isolation === 'sandbox';
   const words = flagArgs({ ...withBin(flags), ...runs, seed, timeLimit, sandbox }, [
     ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'bin', 'challenge'] as const),

@@ -7,15 +7,13 @@ import { spellFor } from '../engine/spelling.ts';
 import { simDefaults, simReproLine } from './campaign.ts';
 import { withSpelling } from './result.ts';
 import { simulate } from './simulate.ts';
-import { withNewestUnlessSeeded } from './trials/profileName.ts';
 
 /** `launcher` is the script that the user ran. Throws UsageError. */
 export async function libraryCampaign(
-  given: SimulateSettings,
+  settings: SimulateSettings,
   launcher: string,
   signal: AbortSignal,
 ): Promise<SimulationResult> {
-  const settings = withNewestUnlessSeeded(given);
   const { seed = randomInt(1_000_000), seeds = simDefaults.seeds, shrink = true, profile } = settings;
   const spell = (command: string): string => spellFor(launcher, command);
   const repro = spell(simReproLine(settings, { seed, seeds, profile }));

@@ -4,7 +4,6 @@ import type { Op } from '../contract/event.ts';
 import { functionNamed } from '../contract/functionName.ts';
 import { distinct, joined, message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { InternalFailure } from '../contract/results.ts';
-import { applies } from '../contract/revisions.ts';
 import { ProgramError } from '../contract/exit.ts';
 import { simulateOnModel } from '../targets/reference/functionOnModel.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
@@ -90,7 +89,7 @@ export async function programSubject(
   const setupOf = (each: TrialPlan): RunSetup & { readonly run: PlannedRun } => {
     const hasSteadyNetwork = isSteady(each.personality.network.latency);
     const run = runnerOf(each, { sampling: 'reported', hasSteadyNetwork });
-    const isLimited = usual !== undefined && applies('lasting-storms', each.revision);
+    const isLimited = usual !== undefined;
     return { ...runSetupOf(each, run), run, ...(isLimited && { stormLimit: afterFirstRun(usual, first) }) };
   };
   return {

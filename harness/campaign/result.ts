@@ -2,7 +2,6 @@
 import type { StoredExplanation } from '../contract/explanation.ts';
 import { withCoded, type Coded } from '../contract/messages/index.ts';
 import type { Results, Traffic } from '../contract/results.ts';
-import { newestRevision } from '../contract/revisions.ts';
 import type { KeyLine } from '../contract/source.ts';
 import { Tally, type SeedTraffic, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
@@ -137,11 +136,8 @@ export function simFailureOf(trial: Trial, options: CampaignOptions): SimFailure
   });
 }
 
-export function simTrafficOf(
-  { profile, revision, ...traffic }: SeedTraffic,
-  options: CampaignOptions,
-): SimTraffic {
-  return { ...traffic, repro: simReproLine(options, { seed: traffic.seed, profile, revision }) };
+export function simTrafficOf({ profile, ...traffic }: SeedTraffic, options: CampaignOptions): SimTraffic {
+  return { ...traffic, repro: simReproLine(options, { seed: traffic.seed, profile }) };
 }
 
 export function simResultOf(
@@ -169,7 +165,7 @@ function unknownReproOf(
   if (options.measuredSeed === undefined)
     return simReproLine(options, { seed, profile: options.profile, test });
   // Without its profile, the seed would be the first of its campaign, and so be measured.
-  return simReproLine(options, { seed, profile, revision: newestRevision });
+  return simReproLine(options, { seed, profile });
 }
 
 export function summaryOf(trials: readonly Trial[]): Summary {

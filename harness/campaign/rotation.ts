@@ -19,7 +19,8 @@ import {
 } from './trials/profiles.ts';
 import { roundsProfile, syncsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
-import { directedProfile, parseProfile } from './trials/profileName.ts';
+import { profileNameIn } from './trials/profileName.ts';
+import { directedProfile } from './trials/trialPlan.ts';
 
 type Planned = Pick<Plan, 'target' | 'model' | 'description' | 'config' | 'workload'>;
 
@@ -53,7 +54,7 @@ interface Flags extends Partial<Record<(typeof timingFlags)[number], string | nu
 /** The profiles that consecutive seeds use in turn. Throws UsageError. */
 export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[] {
   const timing = flagArgs(flags, timingFlags);
-  const { name } = parseProfile(flags.profile);
+  const name = profileNameIn(flags.profile);
   if (name !== undefined && name !== directedProfile) {
     const known = planned.config.maelstrom === undefined ? simProfiles : [...simProfiles, maelstromProfile];
     const profile = choose('profile', known, name);

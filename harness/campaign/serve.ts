@@ -220,7 +220,6 @@ function rethrowWithRepro(
   const repro = simReproLine(options, {
     seed,
     profile: profileOf(campaign, seed).name,
-    revision: campaign.revision,
   });
   throw new HarnessError(
     `the simulator itself failed at seed ${seed}; reproduce it with\n  ${repro}\n${stackOf(error)}`,

@@ -1,5 +1,6 @@
 /** Splits a campaign across machines, and merges the parts into the result that one machine would have produced. */
 import { readFileSync } from 'node:fs';
+import { releaseIn } from '../build/identity.ts';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
@@ -86,7 +87,8 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   const summary = needed < seeds.count ? limit.judged(tally.summary()) : tally.summary();
   const caveats: Phrase[] = [...summary.caveats];
   if (needed < seeds.count) caveats.push(limit.note(seeds.count));
-  return withCaveat(simResultOf(withCoded({ ...summary, caveats }), seedsPerMinute, flags), fallback);
+  const options = { ...flags, release: releaseIn(first.release) };
+  return withCaveat(simResultOf(withCoded({ ...summary, caveats }), seedsPerMinute, options), fallback);
 }
 
 /** A trial in a shard. Earlier releases recorded flags in place of its outcome. */

@@ -6,7 +6,7 @@ import { UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { perNodeConcurrency } from '../contract/runOptions.ts';
 import { maelstromProfile } from './trials/maelstromProfile.ts';
-import { parseProfile, withNewestUnlessSeeded } from './trials/profileName.ts';
+import { otherReleaseWarning, profileNameIn } from './trials/profileName.ts';
 import { seedTrafficOf, Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { profileOf } from './trials/trialPlan.ts';
@@ -103,9 +103,11 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };
   const overdue = budget === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * budget));
   let hasWarned = false;
+  const otherRelease = otherReleaseWarning(options.profile);
+  if (otherRelease !== undefined) options.onWarning?.(otherRelease);
   if (leavesUndecided(options)) options.onWarning?.(message('thresholds-not-decided'));
   const measured = describesRun(options) && options.profile === undefined && { measuredSeed: all.first };
-  return Workers.use({ ...withNewestUnlessSeeded(options), ...measured }, signal, async (workers) => {
+  return Workers.use({ ...options, ...measured }, signal, async (workers) => {
     const { assumptions = [] } = workers.campaign.target;
     if (!hasWarned) for (const assumption of assumptions) options.onWarning?.(assumption);
     hasWarned = true;
@@ -116,7 +118,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
 
 /** Whether a challenge or a threshold was given together with a profile that does not decide it. */
 function leavesUndecided({ challenge, failIf, profile }: SimOptions): boolean {
-  const { name = maelstromProfile.name } = parseProfile(profile);
+  const name = profileNameIn(profile) ?? maelstromProfile.name;
   return (challenge ?? failIf) !== undefined && name !== maelstromProfile.name;
 }
 

@@ -10,7 +10,8 @@ import { perMinute, simResultOf, type SeedRange, type SimResult } from './result
 import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
 import { Workers } from './workers.ts';
-import { directedProfile, parseProfile, withNewestUnlessSeeded } from './trials/profileName.ts';
+import { otherReleaseWarning, profileNameIn } from './trials/profileName.ts';
+import { directedProfile } from './trials/trialPlan.ts';
 
 export interface TestResult extends SimResult {
   readonly test: string;
@@ -40,14 +41,13 @@ const defaults = { seeds: 1, seed: 1 } as const;
  * if the signal aborted. `chosen` replaces the tests that `options.test` selects. Throws UsageError.
  */
 export async function simulateTests(
-  given: SimOptions,
+  options: SimOptions,
   onResult: (result: TestResult, count: number, title: string) => void,
   chosen?: readonly ChosenTest[],
 ): Promise<number> {
-  const options = withNewestUnlessSeeded(given);
   validate(options);
   const [unused] = flagArgs(options, [
-    ...(parseProfile(options.profile).name === directedProfile ? [] : (['profile'] as const)),
+    ...(profileNameIn(options.profile) === directedProfile ? [] : (['profile'] as const)),
     'rate',
     'concurrency',
     'timeLimit',
@@ -57,6 +57,8 @@ export async function simulateTests(
   ]);
   if (unused !== undefined || options.shard !== undefined)
     throw new UsageError(`--test defines its own operations and faults: omit ${unused ?? '--shard'}`);
+  const otherRelease = otherReleaseWarning(options.profile);
+  if (otherRelease !== undefined) options.onWarning?.(otherRelease);
   const { seeds = defaults.seeds, jobs = availableParallelism(), signal } = options;
   const first = chosen?.[0];
   return Workers.use(first ? optionsOf(first, options) : options, signal, async (workers) => {

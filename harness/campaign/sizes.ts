@@ -11,7 +11,6 @@ import {
   withCoded,
   type Phrase,
 } from '../contract/messages/index.ts';
-import { applies } from '../contract/revisions.ts';
 import type { System } from '../contract/system.ts';
 import { Refusal } from '../engine/refusal.ts';
 import { quietPersonality } from '../simulator/personality.ts';
@@ -37,11 +36,8 @@ const calmRun = { rate: 10, timeLimit: 3, entries: [] } as const;
 const tried = new WeakMap<Campaign<System>, Map<number, Phrase | null>>();
 
 /** Undefined if it is the turn of the usual size. */
-export function otherSizeOf(
-  { variesSize, test, revision }: Campaign<System>,
-  seed: number,
-): number | undefined {
-  const varies = variesSize === true && test === undefined && applies('varied-sizes', revision);
+export function otherSizeOf({ variesSize, test }: Campaign<System>, seed: number): number | undefined {
+  const varies = variesSize === true && test === undefined;
   return varies ? otherSizes[seed % otherSizes.length] : undefined;
 }
 

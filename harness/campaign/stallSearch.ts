@@ -14,11 +14,10 @@ export function shapeOf({ isLeftBehind }: InternalFailure): StallShape {
 }
 
 /** The trial of a run that gave up early, without its accusation. */
-export function unproven({ seed, profile, revision, operations, hash, probes, virtualMs }: Trial): Trial {
+export function unproven({ seed, profile, operations, hash, probes, virtualMs }: Trial): Trial {
   const counts = {
     seed,
     profile,
-    revision,
     operations,
     hash,
     probes,

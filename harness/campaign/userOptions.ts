@@ -1,6 +1,5 @@
 /** Checks that a campaign will test what its options say. Stored scenarios do not pass through here. */
 import { UsageError } from '../contract/exit.ts';
-import { firstRevision } from '../contract/revisions.ts';
 import { rejectMaelstromSettings } from '../targets/index.ts';
 import { withBugNeeds, type GivenFaults } from '../engine/bugNeeds.ts';
 import { flagArgs } from '../text/flags.ts';
@@ -12,7 +11,7 @@ import type { SimOptions } from './simulate.ts';
 import { faultsOfProfile } from './trials/ownFaults.ts';
 import { simProfiles } from './trials/profiles.ts';
 import { planScenario } from './trials/scenario.ts';
-import { parseProfile } from './trials/profileName.ts';
+import { profileNameIn } from './trials/profileName.ts';
 
 /** The options that a scenario fixes, besides `set`. Its program may be replaced (replay/replacement.ts). */
 const plainOptions = [
@@ -55,7 +54,7 @@ export function effectiveOptions(options: SimOptions): SimOptions {
 }
 
 function profileFaults({ profile: given, seeds }: SimOptions): GivenFaults | undefined {
-  const { name } = parseProfile(given);
+  const name = profileNameIn(given);
   const profile = simProfiles.find((one) => one.name === name);
   // The command that repeats one seed of a campaign names that seed's profile, whatever it is.
   if (profile === undefined || seeds === 1) return undefined;
@@ -74,9 +73,8 @@ function rejectAnyChange(given: SimOptions): void {
 /** A flag that only repeats what is stored is harmless. */
 function rejectChanges(path: string, given: SimOptions): void {
   const { options: stored, scenario } = readScenario(path);
-  const { seed, nodes, concurrency, revision = firstRevision } = scenario;
-  const spellings = [scenario.profile, `${scenario.profile}@${revision}`];
-  const profile = spellings.find((one) => one === given.profile) ?? scenario.profile;
+  const { seed, nodes, concurrency } = scenario;
+  const profile = profileNameIn(given.profile) === scenario.profile ? given.profile! : scenario.profile;
   let replayed: SimOptions = { ...stored, seeds: 1, seed, profile, nodes, concurrency };
   // A model's default workload is not stored.
   if (given.workload !== undefined && stored.workload === undefined && !selectsProgram(stored))

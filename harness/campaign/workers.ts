@@ -11,7 +11,7 @@ import { describeTarget } from '../contract/target.ts';
 import { HarnessError, UsageError } from '../contract/exit.ts';
 import { requireFunction } from '../engine/functionPlan.ts';
 import { watchdogReportIn } from '../guests/watchdog.ts';
-import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
+import { directedProfile, planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
 import type { StallShape, Trial } from './trials/trial.ts';
 import {
   runInPool,
@@ -43,7 +43,7 @@ import { withSoleWorker, type Perform } from './soleWorker.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import { simRuntime } from '../simulator/abilities.ts';
 import { testsOf } from '../engine/applicableTests.ts';
-import { directedProfile, parseProfile } from './trials/profileName.ts';
+import { profileNameIn } from './trials/profileName.ts';
 
 type SeedsTask = Extract<Task, { kind: 'seeds' }>;
 type SeedsPool = WorkerPool<SeedsTask, readonly ServedTrial[]>;
@@ -276,14 +276,12 @@ export class Workers {
     const report = watchdogReportIn(stderr);
     const emptyTrial = { unknown: null, vacuous: false, operations: 0, probes: {} };
     const profile = profileOf(this.campaign, seed).name;
-    const { revision } = this.campaign;
     if (report?.isOfTest) {
       const unknown = phraseOf(report, report.explanation);
       return withCoded({
         ...emptyTrial,
         seed,
         profile,
-        revision,
         hash: report.kind,
         outcome: 'undecided',
         kind: null,
@@ -298,7 +296,6 @@ export class Workers {
       outcome: 'failed',
       seed,
       profile,
-      revision,
       hash: report.kind,
     };
     const nodes = otherSizeOf(this.campaign, seed);
@@ -308,7 +305,7 @@ export class Workers {
 
 /** Rejects a test that does not apply before anything starts. */
 function selectedTests({ target }: Campaign<System>, { test, profile }: CampaignOptions): readonly string[] {
-  if (test === undefined && parseProfile(profile).name === directedProfile)
+  if (test === undefined && profileNameIn(profile) === directedProfile)
     throw new UsageError(message('directed-needs-test'));
   if (test === undefined) return [];
   const tests = test === 'all' ? testsOf(target, simRuntime) : [test];

@@ -277,7 +277,7 @@ export class ClientPool {
   }
 
   get workloadOptions(): WorkloadOptions {
-    const { config, sessions, converges, revision } = this.options;
+    const { config, sessions, converges } = this.options;
     const { nodes, concurrency, options } = config;
     const { nodes: members, service } = this;
     const stretch = stretchOf(paceOf(config));
@@ -289,7 +289,6 @@ export class ClientPool {
       service,
       options,
       stretch,
-      revision,
       ...(converges && { converges }),
     };
   }

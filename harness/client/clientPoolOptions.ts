@@ -12,8 +12,6 @@ import type { ClientPort, CommonOptions } from './client.ts';
 export interface ClientPoolOptions extends CommonOptions, Pick<ClientPort, 'onWrite' | 'onResponse'> {
   readonly config: RunConfig;
   readonly workload: Workload;
-  /** Default: the newest. */
-  readonly revision?: number | undefined;
   readonly sessions: Sessions;
   /** Whether the workload's operations are shared out so that every node gets each kind (coverage.ts). */
   readonly asksEveryNode?: boolean;

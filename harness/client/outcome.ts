@@ -16,7 +16,6 @@
  */
 import { errorKinds, isDefinite } from '../contract/errors.ts';
 import { encodeError, rejectionInBody } from '../contract/operationError.ts';
-import { applies } from '../contract/revisions.ts';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
 import { shortened } from '../text/truncate.ts';
@@ -73,8 +72,8 @@ export function attemptOutcome(
 }
 
 /** Whether users' code makes the requests. A `broken` outcome is then its exception, which may have any cause. */
-function recordsExceptions({ name, revision }: ApiProfile): boolean {
-  return name === 'operations' || (name === 'adapter' && applies('adapter-exceptions', revision));
+function recordsExceptions({ name }: ApiProfile): boolean {
+  return name === 'operations' || name === 'adapter';
 }
 
 /**
@@ -121,13 +120,13 @@ function responseOutcome(
   const didNotMatch =
     (status === 404 && needsTarget.has(kind)) || (status === 409 && hasPrecondition.has(kind));
   if (didNotMatch && body !== undefined) return noEffect(error, true);
-  return indeterminate(unknownSuccessText(profile, response) ?? error);
+  return indeterminate(unknownSuccessText(response) ?? error);
 }
 
 /** `202 {"queued":true}`. Undefined unless the status is a 2xx, and the body is worth quoting. */
-function unknownSuccessText({ revision }: ApiProfile, response: Answer): string | undefined {
+function unknownSuccessText(response: Answer): string | undefined {
   const { status, body } = response;
-  if (status < 200 || status >= 300 || !applies('quoted-bodies', revision)) return undefined;
+  if (status < 200 || status >= 300) return undefined;
   const quoted = textOf(fieldsOf(body)['error'] ?? wholeBodyOf(response));
   return ['', '{}', 'null'].includes(quoted) ? undefined : `${status} ${quoted}`;
 }
@@ -149,7 +148,7 @@ function successOutcome(
   if (!isObject(body)) return textOutcome(profile, action, response);
   const meaning = meaningOf(profile, action.kind, body, keyOf(action));
   if (meaning === 'nothing') return { kind: 'ok', result: null };
-  if (meaning !== null && meaning !== 'ok') return failureInBody(profile, action, statusCode, body, meaning);
+  if (meaning !== null && meaning !== 'ok') return failureInBody(action, statusCode, body, meaning);
   const { error = null, status = null } = meaning === 'ok' ? {} : body;
   if (isError(error)) return indeterminate(`${statusCode} with error: ${textOf(error)}`);
   const isDone = isSuccess(status) || (profile.isForeign === true && doneStatus.test(textOf(status)));
@@ -163,8 +162,7 @@ function successOutcome(
         );
   if (isEmptyAboveResult(profile, action.kind, body) || isAbsentFromTable(profile, action, body))
     return { kind: 'ok', result: null };
-  const quotesBody = profile.isForeign === true || applies('quoted-bodies', profile.revision);
-  if (quotesBody && profile.isTranslated !== true)
+  if (profile.isTranslated !== true)
     return indeterminate(`${statusCode} without the result: ${textOf(body)}`);
   // A translating client moves the result to another field, so include the original value in the error.
   const original = profile.isTranslated === true ? body['result'] : undefined;
@@ -175,24 +173,20 @@ function successOutcome(
 
 /** A lookup that a node declines is told apart from one whose result cannot be used, since a standby may decline them all. */
 function failureInBody(
-  { revision }: ApiProfile,
   { kind }: Action,
   status: number,
   body: JsonObject,
   meaning: 'fail' | 'mismatch' | 'info',
 ): AttemptOutcome {
   const isDeclined = lookupKinds.has(kind) && (meaning === 'fail' || deniesLeading(body));
-  const error =
-    isDeclined && applies('rejected-lookups', revision)
-      ? rejectionInBody(status, textOf(body))
-      : `${status} with ${textOf(body)}`;
+  const error = isDeclined ? rejectionInBody(status, textOf(body)) : `${status} with ${textOf(body)}`;
   return meaning === 'info' ? indeterminate(error) : noEffect(error, meaning === 'mismatch');
 }
 
 function textOutcome(profile: ApiProfile, { kind }: Action, response: Answer): AttemptOutcome {
   const text = plainTextOf(profile, kind, response);
   if (text === undefined) {
-    const body = applies('quoted-bodies', profile.revision) ? textOf(wholeBodyOf(response)) : '';
+    const body = textOf(wholeBodyOf(response));
     return indeterminate(`${response.status} ${body === '' ? 'without a JSON object' : `with ${body}`}`);
   }
   const meaning = meaningOfText(kind, text);

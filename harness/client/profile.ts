@@ -4,7 +4,6 @@
  * for the template syntax.
  */
 import { isObject, type Json } from '../base/json.ts';
-import { applies } from '../contract/revisions.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { offsetOf, pageOf } from '../specs/offsets.ts';
 import { withNumbers } from './foreignResponses.ts';
@@ -123,7 +122,7 @@ export function resultOf(profile: ApiProfile, action: Action, body: Json): Json 
   if (result === undefined) return action.kind === 'sell' ? true : null;
   const found = at(body, result, keyOf(action));
   if (found !== undefined)
-    return shaped(profile, action, profile.isForeign === true ? withNumbers(action.kind, found) : found);
+    return shaped(action, profile.isForeign === true ? withNumbers(action.kind, found) : found);
   const values = siblings === undefined ? undefined : at(body, siblings);
   if (!Array.isArray(values)) return malformed;
   const [first = null] = values as readonly Json[];
@@ -168,13 +167,11 @@ export function at(body: Json, path: string, key?: string): Json | undefined {
 }
 
 /** Converts a result to the shape that workloads expect for this kind of action. */
-function shaped({ revision }: ApiProfile, action: Action, result: Json): Json | typeof malformed {
+function shaped(action: Action, result: Json): Json | typeof malformed {
   switch (action.kind) {
     case 'txn':
       if (!Array.isArray(result)) return malformed;
-      return applies('matched-transactions', revision)
-        ? (completedSteps(action.txn, result) ?? malformed)
-        : result;
+      return completedSteps(action.txn, result) ?? malformed;
     case 'elements':
       return result === null || Array.isArray(result) ? result : malformed;
     case 'count':

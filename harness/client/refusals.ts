@@ -15,7 +15,6 @@ import { errorKind } from '../contract/errors.ts';
 import { refusals, type AssumedRefusal, type Refusal } from '../contract/event.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { encodeError, returnedFalse } from '../contract/operationError.ts';
-import { applies } from '../contract/revisions.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import { successStatuses, textOf, type AttemptOutcome } from './outcome.ts';
 import { callsUserCode } from './profile.ts';
@@ -66,7 +65,7 @@ const unrelatedStatuses: ReadonlySet<number> = new Set([401, 403, 407, 408, 421,
 /** Shared by all clients of a run. */
 export class RefusalReader {
   readonly learnt = new Map<ActionKind, LearntShapes>();
-  protected readonly profile: ApiProfile;
+  private readonly profile: ApiProfile;
   /** A cas from null has succeeded. Many stores cannot compare with a missing key, and Maelstrom's are sent 0. */
   private createsKeys = false;
   /** By kind of action: a warning about the first response that may be a refusal, or null once some refusal has been seen. */
@@ -111,7 +110,7 @@ export class RefusalReader {
   }
 
   /** A node that has lost its peers may give a vague success status for anything, also for a request that was applied. */
-  protected generalised({ action, response, outcome }: Attempt): Json | undefined {
+  private generalised({ action, response, outcome }: Attempt): Json | undefined {
     const { status } = response;
     const isClientError = status >= 400 && status < 500 && !unrelatedStatuses.has(status);
     return isClientError || (status < 300 && outcome.kind === 'noEffect')
@@ -119,12 +118,12 @@ export class RefusalReader {
       : undefined;
   }
 
-  protected declaredFor({ action }: Attempt): DeclaredRefusals | undefined {
+  private declaredFor({ action }: Attempt): DeclaredRefusals | undefined {
     return this.profile.operations[action.kind]?.refusals;
   }
 
   /** An adapter's statuses are made up, so a declaration can only choose among the refusals that it reports. */
-  protected declaredMeaning(declared: DeclaredRefusals, attempt: Attempt): Refusal | undefined {
+  private declaredMeaning(declared: DeclaredRefusals, attempt: Attempt): Refusal | undefined {
     const { response } = attempt;
     const fits = (refusal: Refusal, { status = response.status }: ResponsePattern): boolean =>
       callsUserCode(this.profile) ? this.meaningOf(attempt).refusal === refusal : status === response.status;
@@ -136,7 +135,7 @@ export class RefusalReader {
     );
   }
 
-  protected learntMeaning(attempt: Attempt, shapes: LearntShapes): Refusal | undefined {
+  private learntMeaning(attempt: Attempt, shapes: LearntShapes): Refusal | undefined {
     const { response, outcome, hasRoute } = attempt;
     const learnt = shapes.get(this.shapeOf(attempt) ?? '');
     if (learnt !== undefined) return learnt ?? undefined;
@@ -216,7 +215,7 @@ export function quotationOf(profile: ApiProfile, { kind }: Action, response: Ans
   if (callsUserCode(profile) && response.status < 300) return returnedFalse(kind);
   // A user's operations have no status, and neither have Maelstrom's errors.
   const isMaelstrom = profile.isTranslated === true && !callsUserCode(profile);
-  if (profile.name === 'operations' || (isMaelstrom && applies('maelstrom-refusals', profile.revision)))
+  if (profile.name === 'operations' || isMaelstrom)
     return encodeError({ code: 'rejected', why: textOf(said) });
   return `${response.status} ${textOf(said)}`.trim();
 }

@@ -111,8 +111,6 @@ export interface ApiProfile {
    * users.
    */
   readonly isTranslated?: boolean;
-  /** The run's revision (revisions.ts). It decides how errors are worded, since the hash of a run covers them. */
-  readonly revision?: number;
   /** Set if the client is an adapter that `init` wrote. */
   readonly replyPatterns?: ReplyPatterns;
   /** Written values are sent as JSON strings. */

@@ -29,8 +29,8 @@ interface CampaignFields {
   readonly seeds?: number;
   readonly concurrency?: number;
   /**
-   * The mix of faults, perhaps with a revision of the simulator, as in `rounds@2`. A name alone means the newest revision, or the
-   * first if `seed` is given. Default: each in turn.
+   * The mix of faults, as `NAME` or `NAME@RELEASE`. A seed belongs to its release, so naming another one gives a warning.
+   * Default: each in turn.
    */
   readonly profile?: string;
   /** Worker processes. Default: one per core. */

@@ -150,7 +150,7 @@ export interface System {
   /** The client API under these options. Default: `api`. */
   servedApi?(options: OptionValues): ApiName;
   /** Option defaults for a workload that needs its own (a set, a counter). Explicit options take precedence. */
-  defaultsFor?(workload: string, revision?: number): OptionValues;
+  defaultsFor?(workload: string): OptionValues;
   /** Option defaults of a reference model without which some situation would not arise. The simulator does not use them. */
   readonly situationDefaults?: OptionValues;
   /** Resolves options that depend on the cluster size. Throws `OptionsError` if they are invalid for that size. */

@@ -9,7 +9,6 @@ import { testsReferenceModel, type MaelstromProgram, type RunConfig, type System
 import { stated, type Fact } from './fact.ts';
 import { paceOf, type Pace } from './pace.ts';
 import { leadershipOf, serviceDemandOf, type Leadership, type ServiceDemand } from './replication.ts';
-import { applies } from './revisions.ts';
 import { rosterOf, type Roster } from './roster.ts';
 import { claimsClockSkew } from './submission.ts';
 import type { FaultKind, System } from './system.ts';
@@ -58,16 +57,15 @@ export function describeSystem(
   definition: Definition,
   config: DescribedConfig,
   profile: Pick<ApiProfile, 'operations' | 'writesAtFirst'> = { operations: {} },
-  revision?: number,
 ): SystemDescription {
   const { options, nodes, submission } = config;
   const { protocol, deduplicates = false, customFaults = [] } = definition;
-  const claim = claimIn(definition, config, revision);
+  const claim = claimIn(definition, config);
   const roster = rosterOf(definition, options, nodes);
   const timeoutMs = testsReferenceModel(config) ? definition.failoverTimeoutMs?.(options) : undefined;
   return {
     claim,
-    survives: stated(survivedIn(definition, config, revision)),
+    survives: stated(survivedIn(definition, config)),
     customFaults,
     durability: stated(durabilityIn(config)),
     leadership: leadershipOf(definition, options),
@@ -84,12 +82,12 @@ export function describeSystem(
 }
 
 /** Followers may have to wait for an election, and only its `pace` says how long that takes in a program. */
-function claimIn(definition: Definition, config: SystemConfig, revision: number | undefined): Claim {
+function claimIn(definition: Definition, config: SystemConfig): Claim {
   const claim = definition.claim?.(config.options) ?? nothingClaimed;
   const { converges } = claim;
   if (converges === undefined || config.submission === undefined || definition.leaderless === true)
     return claim;
-  const isStated = paceOf(config)?.failoverSeconds !== undefined || !applies('patient-convergence', revision);
+  const isStated = paceOf(config)?.failoverSeconds !== undefined;
   return isStated ? claim : { ...claim, converges: { ...converges, isIntervalAssumed: true } };
 }
 
@@ -97,15 +95,10 @@ function claimIn(definition: Definition, config: SystemConfig, revision: number 
 function survivedIn(
   definition: Definition,
   { options, faults = [], submission, maelstrom }: DescribedConfig,
-  revision: number | undefined,
 ): readonly FaultKind[] | undefined {
   const kinds = definition.survives?.(options) ?? (maelstrom && maelstromSurvives(maelstrom));
   if (submission === undefined || faults.includes('clock')) return kinds;
-  const { manifest } = submission;
-  const isClaimed = applies('claimed-skew', revision)
-    ? claimsClockSkew(manifest)
-    : manifest.survivesClockSkew !== false;
-  return isClaimed ? kinds : kinds?.filter((kind) => kind !== 'clocks');
+  return claimsClockSkew(submission.manifest) ? kinds : kinds?.filter((kind) => kind !== 'clocks');
 }
 
 function refusalsIn({ operations }: Pick<ApiProfile, 'operations'>): SystemDescription['refusals'] {

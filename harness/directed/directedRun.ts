@@ -1,7 +1,6 @@
 /** Sets up a run that is driven by a directed test, and selects its checks. */
 import type { Claim } from '../contract/claim.ts';
 import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
-import { applies } from '../contract/revisions.ts';
 import { expectations } from '../checkers/expectations.ts';
 import { clusterOf } from '../checkers/promises/facts.ts';
 import { testJudge } from '../checkers/promises/testJudge.ts';
@@ -76,9 +75,7 @@ export function directedRun(test: DirectedTest, options: RunnerOptions): Runner 
     withinMs: speedLimitMsOf(test, options),
     conditions: conditionsOf(options),
     modelOptions: options.config.options,
-    statement: applies('judged-unit-tests', options.revision)
-      ? statementFor(test, options.config)
-      : undefined,
+    statement: statementFor(test, options.config),
   } as const;
   const played = withoutNeedlessRestart(test, options);
   return new Runner({
@@ -98,20 +95,19 @@ export function directedRun(test: DirectedTest, options: RunnerOptions): Runner 
 }
 
 /** A program that is not durable promises nothing about a restart. A test that ends with a single turn can do without one. */
-function withoutNeedlessRestart(test: DirectedTest, { config, revision }: RunnerOptions): DirectedTest {
-  if (config.submission?.manifest.durable !== false || !applies('no-needless-restart', revision)) return test;
+function withoutNeedlessRestart(test: DirectedTest, { config }: RunnerOptions): DirectedTest {
+  if (config.submission?.manifest.durable !== false) return test;
   const last = test.steps.at(-1)!;
   if (!('withoutEachNode' in last) || last.isOnce !== true) return test;
   return { ...test, steps: test.steps.with(-1, { ...last, staysAway: true }), waivesRecovery: true };
 }
 
-function conditionsOf({ config, sampling, revision }: RunnerOptions): readonly RunCondition[] {
+function conditionsOf({ config, sampling }: RunnerOptions): readonly RunCondition[] {
   const conditions: RunCondition[] = [];
   // Only the simulator reports samples by itself.
   if (sampling === 'reported') conditions.push('virtual-time');
   const manifest = config.submission?.manifest;
   if (manifest === undefined || passesQuorumSizes(manifest)) conditions.push('sizes-passed');
-  if (applies('recorded-logs', revision)) conditions.push('recorded-logs');
   return conditions;
 }
 

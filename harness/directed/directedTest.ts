@@ -63,9 +63,8 @@ export type Step = OperationStep | Call | Repeat | Start | Stop | Sweep | Turns 
 /**
  * - `virtual-time`: no node starts later than the others because the machine is slow.
  * - `sizes-passed`: the nodes are told the test's `r` and `w`. A manifest may have its own instead.
- * - `recorded-logs`: the run's revision has this behaviour (contract/revisions.ts).
  */
-export type RunCondition = 'virtual-time' | 'sizes-passed' | 'recorded-logs';
+export type RunCondition = 'virtual-time' | 'sizes-passed';
 
 /** An operation of the workload. */
 export interface OperationStep {

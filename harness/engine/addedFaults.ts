@@ -8,7 +8,6 @@ import { paceOf, stretchOf } from '../contract/pace.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { faultyPhase, type FaultyPhase } from '../faults/schedule.ts';
 import { afterSend } from '../faults/triggered.ts';
-import { isSparedSkew } from './assumedSkew.ts';
 import type { Plan } from './planner.ts';
 
 type Entry = Omit<ScheduleEntry, 'id' | 'seed'>;
@@ -43,15 +42,11 @@ export function withOpeningFault<Planned extends Plan>(plan: Planned, prng: Prng
 }
 
 /** In some runs of a program that claims to survive it, every node's wall clock is off by its own amount, for half of the time. */
-export function withSkewedClocks<Planned extends Plan>(
-  plan: Planned,
-  prng: Prng,
-  revision?: number,
-): Planned {
+export function withSkewedClocks<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
   const { config, description } = plan;
   const isClaimed =
     config.submission !== undefined && description.survives.value?.includes('clocks') === true;
-  if (!isClaimed || isSparedSkew(config, revision) || config.faults.includes('clock')) return plan;
+  if (!isClaimed || config.faults.includes('clock')) return plan;
   if (config.nodes < 2 || !prng.chance(skewedShare)) return plan;
   const span = partOfPhase(config, 1 / 2, prng);
   const params = { target: 'all', offsetMs: prng.int(skewMs.min, skewMs.max), driftMs: 0, isAdded: true };

@@ -3,7 +3,6 @@ import { absenceLimits } from '../contract/absence.ts';
 import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
 import { holdLimitSeconds, type FailoverDemand } from '../contract/failover.ts';
 import { isTakeoverUnstated, mayFailOver, whyNoProgress } from '../contract/replication.ts';
-import { applies } from '../contract/revisions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { isLeaderless } from '../contract/systemDescription.ts';
 import { splitFaults } from '../faults/briefFaults.ts';
@@ -19,7 +18,6 @@ export interface FailoverTiming {
   readonly holdsFault: boolean;
   /** The names of the options that the user set. */
   readonly chosen: readonly string[];
-  readonly revision?: number | undefined;
 }
 
 type Planned = Pick<RunPlan, 'model' | 'description' | 'config'>;
@@ -33,7 +31,7 @@ export function withFailover(planned: Planned, timing: FailoverTiming): RunConfi
   const failover = isLeaderless(description) ? undefined : demandOf(planned, removals.length > 0, timing);
   const isRequired = failover === 'required';
   let held: readonly ScheduleEntry[] = [];
-  if (timing.holdsFault && takesEachNode(planned, builtIn, timing)) {
+  if (timing.holdsFault && takesEachNode(planned, builtIn)) {
     // A test lists its own faults.
     const isLeftToOrdeal = !timing.isOwnTiming && !timing.hasOwnFaults && config.system === undefined;
     if (isRequired || isLeftToOrdeal) held = absenceEntries(builtIn, absenceLimitMs(planned, timing), config);
@@ -52,15 +50,11 @@ function demandOf(
 }
 
 /** A test that gives its nodes several roles, or aims its faults, has said which nodes it can do without. */
-function takesEachNode(
-  { model, description }: Planned,
-  faults: readonly string[],
-  { revision }: FailoverTiming,
-): boolean {
+function takesEachNode({ model, description }: Planned, faults: readonly string[]): boolean {
   const { nodes, roles } = description.roster;
   const hasRoles = model.rolesAt !== undefined && Object.keys(roles).length > 1;
   const isAimed = splitFaults(faults, model.declaredFaults).aimed.length > 0;
-  return applies('absences', revision) && nodes.length > 1 && !hasRoles && !isAimed;
+  return nodes.length > 1 && !hasRoles && !isAimed;
 }
 
 function absenceLimitMs({ description, config }: Planned, { chosen }: FailoverTiming): number {

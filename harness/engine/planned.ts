@@ -38,7 +38,7 @@ export function runnerOf(
     'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead' | 'isLive' | 'hasSteadyNetwork'
   > = {},
 ): PlannedRun {
-  const { target, config, model, workload, hasLiteralFaults = false, stalls, awaitsCatchUp, revision } = plan;
+  const { target, config, model, workload, stalls, awaitsCatchUp } = plan;
   const { state } = target;
   const profile = clients.profile ?? plan.profile;
   const options = {
@@ -48,14 +48,12 @@ export function runnerOf(
     membership: model.membership,
     memberHooks: model.memberHooks,
     state,
-    hasLiteralFaults,
-    revision,
     stalls,
     awaitsCatchUp,
     asksEdgeCases: plan.asksEdgeCases,
     ...target.runnerOptions?.(config),
     ...clients,
-    profile: revision === undefined ? profile : { ...profile, revision },
+    profile,
   };
   if (plan.scripted !== undefined) return plan.scripted(options);
   if (plan.script !== undefined) return roundsRun(plan.script, options);

@@ -55,9 +55,6 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly target: SystemUnderTest<Model>;
   /** See `Recorded`. */
   readonly defaultFaults?: readonly string[] | undefined;
-  /** See `RunnerOptions`. */
-  readonly hasLiteralFaults?: boolean;
-  readonly revision?: number;
   readonly stalls?: StallSearch | undefined;
   /** As in `RunnerOptions`. */
   readonly awaitsCatchUp?: boolean | undefined;
@@ -87,8 +84,6 @@ export interface PlanSettings extends RunSettings {
   readonly hasDefaultTimeLimit?: true;
   /** The model is not told the regions of `latency`, as in what was stored before models were. */
   readonly ignoresRegions?: boolean;
-  /** See contract/revisions.ts. Default: the newest. */
-  readonly revision?: number | undefined;
 }
 
 interface SeededSettings extends PlanSettings {
@@ -130,7 +125,7 @@ export function planSeeded<Model extends System>(
   } = settings;
 
   const workload = chooseWorkload(target, settings, settings.directed !== undefined);
-  const unsized = optionsForWorkload(model, set, workload.name, settings.revision);
+  const unsized = optionsForWorkload(model, set, workload.name);
   const nodes = clusterSize(target, settings.nodes, unsized);
   const placed = settings.ignoresRegions ? unsized : withRegions(model, unsized, nodes, settings.latency);
   const options = sizedFor(model, placed, nodes);
@@ -138,7 +133,7 @@ export function planSeeded<Model extends System>(
   const profile = target.profile(options);
   requireSupported(target, workload, options);
   const guarantee = chooseGuarantee(target, settings, workload, options);
-  const description = descriptionOf(target, { options, nodes, ...identity }, workload.name, settings);
+  const description = descriptionOf(target, { options, nodes, ...identity }, workload.name);
 
   const { faults, schedule, defaultFaults } = planFaults(target, settings, runtime, {
     ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
@@ -177,7 +172,7 @@ export function planSeeded<Model extends System>(
     target,
     model,
     // Asking for a fault may state that it has to be survived.
-    description: descriptionOf(target, config, workload.name, settings),
+    description: descriptionOf(target, config, workload.name),
     workload,
     profile,
     config: withFailover(
@@ -192,11 +187,10 @@ function descriptionOf(
   target: SystemUnderTest,
   config: DescribedConfig,
   workload: string,
-  { revision }: PlanSettings,
 ): SystemDescription {
   const claim = target.claimFor?.(config.options, workload);
   const definition = { ...target.model, ...(claim && { claim: () => claim }) };
-  return describeSystem(definition, config, target.profile(config.options), revision);
+  return describeSystem(definition, config, target.profile(config.options));
 }
 
 /** Null if the system's whole claim is to be checked. Throws UsageError. */
@@ -226,8 +220,8 @@ function allowsSituations({ prefersSituations, faultInterval }: PlanSettings): b
 }
 
 function timingOf(settings: PlanSettings, isScripted: boolean): FailoverTiming {
-  const { timeLimit, hasDefaultTimeLimit, mix, revision, set = [] } = settings;
-  const choices = { revision, hasOwnFaults: settings.faults !== undefined, chosen: set.map(optionName) };
+  const { timeLimit, hasDefaultTimeLimit, mix, set = [] } = settings;
+  const choices = { hasOwnFaults: settings.faults !== undefined, chosen: set.map(optionName) };
   if (mix?.holdsFault === true) return { ...choices, isOwnTiming: isScripted, holdsFault: true };
   const hasOwnLimit = timeLimit !== undefined && hasDefaultTimeLimit !== true;
   return { ...choices, isOwnTiming: isScripted || hasOwnLimit, holdsFault: mix === undefined };

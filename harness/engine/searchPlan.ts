@@ -5,7 +5,6 @@ import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 import { message } from '../contract/messages/index.ts';
-import { applies } from '../contract/revisions.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import { searchName, type Statement } from '../contract/statement.ts';
 import { passesQuorumSizes } from '../contract/submission.ts';
@@ -36,17 +35,15 @@ export interface SearchPlan<Model extends System> extends Plan<Model> {
 export interface SearchSource {
   /** They replace those that the seed draws. */
   readonly actions?: readonly SearchAction[] | undefined;
-  /** See contract/revisions.ts. Default: the newest. */
-  readonly revision?: number | undefined;
 }
 
 /** Throws UsageError. */
 export function planSearch<Model extends System>(
   target: SystemUnderTest<Model>,
   runtime: RuntimeAbilities,
-  { actions, revision }: SearchSource,
+  { actions }: SearchSource,
 ): SearchPlan<Model> {
-  return planActions(target, runtime, (...drawn) => actions ?? drawRun(...drawn, revision), revision);
+  return planActions(target, runtime, (...drawn) => actions ?? drawRun(...drawn));
 }
 
 /** For real processes. Throws UsageError. */
@@ -59,7 +56,6 @@ function planActions<Model extends System>(
   target: SystemUnderTest<Model>,
   runtime: RuntimeAbilities | undefined,
   draw: (statement: Statement, layout: Layout, seed: number) => readonly SearchAction[],
-  revision?: number,
 ): SearchPlan<Model> {
   const { seed = 1, set = [] } = target.settings;
   const common = { ...target.settings, seed, test: searchName, rate: 0, timeLimit: timeLimitSeconds };
@@ -91,7 +87,7 @@ function planActions<Model extends System>(
   const nodes = cluster.members.map((_, at) => at + 1);
   const proxy = cluster.members.includes(entrances[0]!) ? undefined : nodes.length + 1;
   const actions = (onlyOverlaps ? drawOverlappingRun : draw)(statement, { nodes, proxy }, seed);
-  const recordsLogs = data === 'log' && applies('recorded-logs', revision);
+  const recordsLogs = data === 'log';
   const script = { actions, isReal: runtime === undefined, recordsLogs };
   return {
     ...plan,

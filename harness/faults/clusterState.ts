@@ -5,7 +5,6 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { DownMode, FaultEffect } from './fault.ts';
-import { applies } from '../contract/revisions.ts';
 import { openLink, type ClusterAction, type LinkRule } from '../contract/runtime.ts';
 
 export interface ClusterState {
@@ -226,18 +225,12 @@ function linkActions(
  * Whether an effect hits the leader: it is removed, down, paused or skewed, or lacks undisturbed two-way links to a
  * majority.
  */
-export function hitsLeader(
-  effect: FaultEffect,
-  nodes: readonly NodeId[],
-  leader: NodeId | null,
-  revision?: number,
-): boolean {
+export function hitsLeader(effect: FaultEffect, nodes: readonly NodeId[], leader: NodeId | null): boolean {
   if (leader === null) return false;
   if (effect.members?.leaves === leader) return true;
   if (nodesHitBy(effect).includes(leader)) return true;
   const { links = [] } = effect;
   const leaderLinks = links.filter(({ from, to }) => from === leader || to === leader);
-  if (!links.some(isCut) && !applies('majority-hits', revision)) return leaderLinks.length > 0;
   const disturbed = new Set(leaderLinks.flatMap(({ from, to }) => [from, to]));
   disturbed.delete(leader);
   return nodes.filter((node) => !disturbed.has(node)).length <= nodes.length / 2;
@@ -251,10 +244,6 @@ export function nodesHitBy({
   custom = [],
 }: FaultEffect): readonly NodeId[] {
   return [...down, ...clocks, ...custom].map(({ node }) => node).concat(paused);
-}
-
-function isCut({ rule }: { readonly rule: Partial<LinkRule> }): boolean {
-  return (rule.mode ?? 'pass') !== 'pass';
 }
 
 /** Actions that restore a cluster to health from an unknown state. */

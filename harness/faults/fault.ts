@@ -24,8 +24,6 @@ export interface ClusterView {
   readonly roles?: Roles | undefined;
   /** Absent if the membership is fixed. */
   readonly membership?: MembershipView;
-  /** See contract/revisions.ts. Default: the newest. */
-  readonly revision?: number | undefined;
 }
 
 /** The state that a fault sees of a cluster that supports membership changes. */

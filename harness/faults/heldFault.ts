@@ -4,7 +4,7 @@
  *
  * - With the parameter `eachNode`, every node has a turn. harness/run/absences executes it.
  * - With `outlastsLeaderMs`, only the leader is removed, and returns that long after it was replaced. That is for systems whose
- *   nodes have roles, and for revisions before 3. harness/run/leader/failoverHold.ts executes it.
+ *   nodes have roles. harness/run/leader/failoverHold.ts executes it.
  */
 import type { RunConfig } from '../contract/config.ts';
 import { holdLimitSeconds } from '../contract/failover.ts';

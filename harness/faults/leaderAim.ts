@@ -19,12 +19,12 @@ export interface LeaderKnowledge {
  */
 export function aimedEffect(
   effect: FaultEffect,
-  { nodes, leader: target, revision }: ClusterView,
+  { nodes, leader: target }: ClusterView,
   knowledge: LeaderKnowledge | undefined,
 ): { readonly effect: FaultEffect; readonly fields: JsonObject } {
   const leader = target === null || knowledge === undefined ? target : knowledge.leader;
   const leaderFrom = knowledge?.source ?? 'state';
-  const leaderHit = hitsLeader(effect, nodes, leader, revision);
+  const leaderHit = hitsLeader(effect, nodes, leader);
   const fields = leaderFrom === 'state' ? { leader, leaderHit } : { leader, leaderHit, leaderFrom };
   if (leaderHit) knowledge?.onLeaderHit();
   if (effect.resolved['target'] !== 'leader' || leader === target) return { effect, fields };

@@ -54,7 +54,6 @@ export interface NemesisOptions {
   readonly hooked?: readonly NodeId[] | undefined;
   /** Given if the `leader` that the methods receive may be a guess. */
   readonly knowledge?: LeaderKnowledge;
-  readonly revision?: number | undefined;
 }
 
 interface PendingEvent extends NemesisEvent {
@@ -79,7 +78,6 @@ export class Nemesis {
   private existingNodes: readonly NodeId[];
   private readonly roles: Roles | undefined;
   private readonly knowledge: LeaderKnowledge | undefined;
-  private readonly revision: number | undefined;
   private readonly tracker: MembershipTracker;
   private hasGivenUp = false;
   /** Entries that have not started, in reverse order of time. */
@@ -121,7 +119,6 @@ export class Nemesis {
     this.roles = options.roles;
     this.nextId = options.firstFreeId ?? 0;
     this.knowledge = options.knowledge;
-    this.revision = options.revision;
     this.tracker = new MembershipTracker(options.nodes, options.changesMembers !== true, options.hooked);
     this.waiting = options.schedule.toSorted((a, b) => a.atMs - b.atMs || a.id - b.id).reverse();
     for (const entry of this.waiting) faultOf(entry);
@@ -365,8 +362,8 @@ export class Nemesis {
 
   private startEntry(entry: ScheduleEntry, nowMs: number, leader: NodeId | null): 'done' | 'wait' {
     const { view: membership } = this.tracker;
-    const { members: nodes, roles, revision } = this;
-    const view = { nodes, leader, roles, revision, ...(membership && { membership }) };
+    const { members: nodes, roles } = this;
+    const view = { nodes, leader, roles, ...(membership && { membership }) };
     const effect = effectOf(faultOf(entry), entry.params, view, createPrng(entry.seed));
     if ('unavailable' in effect) {
       if (effect.isTransient === true && nowMs < entry.atMs + targetWaitMs) return 'wait';

@@ -1,5 +1,4 @@
 /** Slow links: added latency and jitter, and sometimes limited bandwidth. Messages stay in order, unless `from` and `to` list nodes. */
-import { applies } from '../contract/revisions.ts';
 import type { Fault } from './fault.ts';
 import { randomTarget, linkEffect } from './linkFault.ts';
 import { numberOf } from './targets.ts';
@@ -29,8 +28,6 @@ export const slow: Fault = {
   effect: (params, view, prng) => {
     const delayMs = numberOf(params, 'delayMs', 0, 60_000);
     const isOvertaken = Array.isArray(params['from']) && Array.isArray(params['to']);
-    if (isOvertaken && !applies('heeded-parameters', view.revision))
-      return linkEffect(params, view, prng, { delayMs, isOvertaken });
     return linkEffect(params, view, prng, {
       ...(isOvertaken && { isOvertaken }),
       delayMs,

@@ -31,8 +31,6 @@ export interface WorkloadOptions {
   readonly service?: Service;
   /** The system's options, some of which may affect the workload. */
   readonly options?: OptionValues;
-  /** The run's revision (contract/revisions.ts; default: the newest). A seed keeps the operations of its revision. */
-  readonly revision?: number | undefined;
 }
 
 /** The nodes to which requests may be sent. */

@@ -131,8 +131,6 @@ export interface Machine extends Launch {
   readonly debugger?: NodeDebugger | undefined;
   /** Whether this run has `disk` faults. */
   readonly losesPower: boolean;
-  /** See contract/revisions.ts. Default: the newest. */
-  readonly revision?: number | undefined;
   /** Printing takes no virtual time and no random number. */
   readonly hasFreeOutput?: boolean | undefined;
   /** The CPU time for one step, if it is not that of `guestLimits`. */

@@ -29,7 +29,6 @@ import { StateSampler } from './stateSampler.ts';
 import { stateCall, type SampledStates } from '../contract/state.ts';
 import { ClientProcess } from './clientProcess.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import { applies } from '../contract/revisions.ts';
 import { crashOf } from '../faults/disk.ts';
 import { faultNamed } from '../faults/index.ts';
 import { Executed } from './source/executed.ts';
@@ -141,7 +140,7 @@ export class ProgramSimulator {
           processes,
         );
       tester = test && new FunctionProcess(test, program.reach!(config), { ...shared, prng });
-      sampler = run.states && samplerOf(run.states, sim, processes, transport, client, personality);
+      sampler = run.states && samplerOf(run.states, sim, processes, transport, client);
       const hooks = usesHooks ? client : undefined;
       const plan = { program, config, waves, wait, client, hooks, sampler };
       return clusterOf(processes, transport, sim, { ...setup, ...plan });
@@ -234,14 +233,12 @@ function samplerOf(
   all: readonly VirtualProcess[],
   transport: GuestTransport,
   client: ClientProcess | undefined,
-  { revision }: Personality,
 ): StateSampler | undefined {
   const { request } = states.source;
   const isRoute = request !== stateCall;
   const ask = isRoute ? transport.inspect : client?.ask;
   const processes = all.filter(({ node }) => states.nodes().includes(node));
-  const isSparing = isRoute && applies('sparing-samples', revision);
-  return ask && new StateSampler({ simulation, processes, request, ask, isRoute, isSparing });
+  return ask && new StateSampler({ simulation, processes, request, ask, isRoute });
 }
 
 function resultOf(
@@ -333,7 +330,6 @@ function clusterOf(
   const { scheduler } = simulation;
   const { network } = transport;
   const { readyMs, hasDurableSetup } = program;
-  const { revision } = personality;
   const nodeOf = lookUpIn(processes, hooks);
   const actions = new ClusterActions({
     scheduler,
@@ -377,12 +373,11 @@ function clusterOf(
   return {
     network,
     applied: actions.applied,
-    perform: performOf(actions, processes, { scheduler, prng, revision, sampler, afterSend }),
+    perform: performOf(actions, processes, { scheduler, prng, sampler, afterSend }),
     ask,
     startAll(start) {
       const ready = (): void => {
-        if (hasDurableSetup && applies('durable-setup', revision))
-          for (const one of processes) one.syncDisk();
+        if (hasDurableSetup) for (const one of processes) one.syncDisk();
         start();
         sampler?.start();
       };
@@ -393,14 +388,13 @@ function clusterOf(
 
 interface PerformParts
   extends Pick<Simulation, 'scheduler'>, Pick<RunSetup, 'prng'>, Pick<StartPlan, 'sampler'> {
-  readonly revision: Personality['revision'];
   readonly afterSend: PowerLossAfterSend | undefined;
 }
 
 function performOf(
   actions: ClusterActions,
   processes: readonly VirtualProcess[],
-  { scheduler, prng, revision, sampler, afterSend }: PerformParts,
+  { scheduler, prng, sampler, afterSend }: PerformParts,
 ): VirtualCluster['perform'] {
   return (list, done, damaged) => {
     if (afterSend) afterSend.openBatches++;
@@ -410,7 +404,7 @@ function performOf(
       done(problems);
     };
     const strike = (): void => actions.perform(list, onDone, damaged);
-    const mayWait = applies('broken-files', revision) && afterSend?.isStriking !== true;
+    const mayWait = afterSend?.isStriking !== true;
     if (mayWait) timePowerLoss(list, processes, { scheduler, prng }, strike);
     else strike();
   };
@@ -431,9 +425,9 @@ function afterSendOf(
 }
 
 /** The parts of a personality that act inside a process. */
-function rulesOf(personality: Personality): Pick<ProcessSetup, 'preempts' | 'revision' | 'hasFreeOutput'> {
-  const { preempts = false, revision, hasFreeOutput } = personality;
-  return { preempts, revision, hasFreeOutput };
+function rulesOf(personality: Personality): Pick<ProcessSetup, 'preempts' | 'hasFreeOutput'> {
+  const { preempts = false, hasFreeOutput } = personality;
+  return { preempts, hasFreeOutput };
 }
 
 function factsOfGuests(loaded: readonly LoadedNode[]): Pick<Simulated, 'isNative' | 'timesOutput'> {

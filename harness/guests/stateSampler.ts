@@ -23,8 +23,6 @@ export interface SamplerSetup {
   readonly ask: VirtualCluster['ask'];
   /** Whether `ask` is one cheap request. A user's function may send several. */
   readonly isRoute: boolean;
-  /** Whether repeated messages wait for a regular sample. */
-  readonly isSparing: boolean;
 }
 
 interface Sampled {
@@ -76,11 +74,11 @@ export class StateSampler {
   }
 
   onArrival(from: NodeId, to: NodeId, content: unknown): void {
-    const { isSparing, simulation } = this.setup;
+    const { isRoute, simulation } = this.setup;
     const sampled = this.nodes.get(to);
     if (sampled === undefined) return;
     const bytes = content instanceof Opaque ? content.payload?.raw : undefined;
-    if (!isSparing || bytes === undefined || sampled.received.add(from, bytes)) return this.soon(to);
+    if (!isRoute || bytes === undefined || sampled.received.add(from, bytes)) return this.soon(to);
     sampled.hasSkipped = true;
     if (simulation.feed?.watcher.isOverdue !== true) this.scheduleRegular(sampled);
   }
@@ -88,7 +86,7 @@ export class StateSampler {
   /** Every response to a client counts as new, since equal bytes acknowledge different writes. */
   onOutput(from: NodeId, to: NodeId, bytes: Uint8Array): void {
     const sampled = this.nodes.get(from);
-    if (sampled === undefined || !this.setup.isSparing) return;
+    if (sampled === undefined || !this.setup.isRoute) return;
     if (this.nodes.has(to) && !sampled.sent.add(to, bytes)) return;
     sampled.received.clear();
     if (sampled.hasSkipped) this.soon(from);
@@ -101,9 +99,9 @@ export class StateSampler {
   }
 
   private readonly onTimer = (): void => {
-    const { isRoute, isSparing, simulation } = this.setup;
+    const { isRoute, simulation } = this.setup;
     for (const sampled of this.nodes.values()) {
-      if (isSparing && sampled.state !== undefined) this.scheduleRegular(sampled);
+      if (isRoute && sampled.state !== undefined) this.scheduleRegular(sampled);
       else this.schedule(sampled, 0);
     }
     const isWatched = isRoute && simulation.feed?.watcher.isWatching === true;
@@ -143,7 +141,7 @@ export class StateSampler {
   }
 
   private readonly sample = (sampled: Sampled): void => {
-    const { simulation, request, ask, isSparing } = this.setup;
+    const { simulation, request, ask, isRoute } = this.setup;
     const { process } = sampled;
     const { node, life } = process;
     sampled.isDue = false;
@@ -157,7 +155,7 @@ export class StateSampler {
       process.observe(null);
       sampled.isDue = false;
       sampled.sampledUs = simulation.scheduler.nowUs;
-      if (isSparing) this.noteAnswer(sampled, life, outcome);
+      if (isRoute) this.noteAnswer(sampled, life, outcome);
       if (process.life === life && !process.isMidUpdate)
         simulation.report({
           kind: 'state',

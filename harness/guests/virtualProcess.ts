@@ -23,7 +23,6 @@ import type { Turns } from './turns.ts';
 import type { Executed } from './source/executed.ts';
 import type { PowerCut } from './powerCut.ts';
 import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
-import { applies } from '../contract/revisions.ts';
 import { copyVirtualData } from './dataCopy.ts';
 
 export interface ProcessSetup
@@ -31,14 +30,7 @@ export interface ProcessSetup
     Launch,
     Pick<
       Machine,
-      | 'env'
-      | 'workingDirectory'
-      | 'preempts'
-      | 'losesPower'
-      | 'revision'
-      | 'hasFreeOutput'
-      | 'sharedFolder'
-      | 'stepCpuMs'
+      'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'hasFreeOutput' | 'sharedFolder' | 'stepCpuMs'
     > {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
@@ -89,8 +81,6 @@ export const epochMs = 1_750_000_000_000;
 /** Input that arrives within this time, or during a pause, is read as one chunk, as from a real pipe. */
 const readDelayUs = 30;
 const chunkBytesMax = 64 * 1024;
-/** From SIGTERM to SIGKILL, before `real-shutdowns`. */
-const earlierShutdownMs = 1_000;
 
 export class VirtualProcess implements VirtualNode, GuestProcess {
   readonly node: NodeId;
@@ -146,7 +136,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   }
 
   get isStopping(): boolean {
-    return this.instance?.gotSigterm === true && applies('whole-shutdowns', this.setup.revision);
+    return this.instance?.gotSigterm === true;
   }
 
   get isRunning(): boolean {
@@ -200,11 +190,11 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.end();
     if (damage === undefined) return { count: 0 };
     const cut: PowerCut = {
-      damage: applies('broken-files', this.setup.revision) ? damage : 'revert',
+      damage,
       seed: seedOf(this.setup.prng.fork(`power-${this.incarnations}`)),
     };
     const loss = this.lastGuest?.losePower?.(cut) ?? this.files.losePower(cut);
-    return { ...loss, isInFiles: applies('counted-files', this.setup.revision) };
+    return { ...loss, isInFiles: true };
   }
 
   private losesPowerAtCall(instance: Instance): boolean {
@@ -248,8 +238,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     instance.isTerminating = true;
     instance.gotSigterm = true;
     this.schedule(0, () => instance.guest?.terminate() === true || this.end());
-    const graceMs = applies('real-shutdowns', this.setup.revision) ? shutdownMs : earlierShutdownMs;
-    this.setup.simulation.scheduler.after(graceMs * 1000, () => this.instance === instance && this.end());
+    this.setup.simulation.scheduler.after(shutdownMs * 1000, () => this.instance === instance && this.end());
   }
 
   discard(): void {
@@ -379,7 +368,6 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       tracesLines: trace !== undefined,
       debugger: this.setup.debugged?.debugger,
       losesPower: this.setup.losesPower,
-      revision: this.setup.revision,
       hasFreeOutput: this.setup.hasFreeOutput,
       stepCpuMs: this.setup.stepCpuMs,
       sharedFolder: this.setup.sharedFolder,

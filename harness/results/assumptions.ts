@@ -97,15 +97,21 @@ export function checkStated(
   return unlessAssumed(assuming, stated, assumption, manifest);
 }
 
-/** Up to revision 3, Ordeal skewed the clocks of programs that had not claimed to survive that (engine/assumedSkew.ts). */
-export function unlessSkewed(outcome: CheckOutcome, { config, defaultFaults }: RunFacts): CheckOutcome {
+/** Whether the run skews the clocks of a program that has not claimed to survive that. Only what earlier releases stored does. */
+export function hasUnclaimedSkew({
+  config,
+  defaultFaults,
+}: Pick<RunFacts, 'config' | 'defaultFaults'>): boolean {
   const manifest = config.submission?.manifest;
   const isUnasked = ({ fault, params }: ScheduleEntry): boolean =>
     fault === 'clock' && (params['isAdded'] === true || defaultFaults?.includes(fault) === true);
-  if (outcome.valid !== false || manifest === undefined || claimsClockSkew(manifest)) return outcome;
-  if (!config.schedule.some(isUnasked)) return outcome;
+  return manifest !== undefined && !claimsClockSkew(manifest) && config.schedule.some(isUnasked);
+}
+
+export function unlessSkewed(outcome: CheckOutcome, facts: RunFacts): CheckOutcome {
+  if (outcome.valid !== false || !hasUnclaimedSkew(facts)) return outcome;
   const levels = { ...outcome.levels, violated: [] };
   const unskewed: CheckOutcome = { ...outcome, valid: 'unknown', checkers: new Map(), levels };
   const assumption = { what: message('assumed-clocks'), statedBy: { survivesClockSkew: true } };
-  return unlessAssumed(outcome, unskewed, assumption, manifest);
+  return unlessAssumed(outcome, unskewed, assumption, facts.config.submission?.manifest);
 }

@@ -14,7 +14,6 @@ import type { EdgeCasePremise, PlayedCase, PlayedStep } from '../contract/edgeCa
 import { edgeCaseEvent, type Op } from '../contract/event.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import { message } from '../contract/messages/index.ts';
-import { applies } from '../contract/revisions.ts';
 import { exitWarning } from '../faults/faultReports.ts';
 import type { EdgeCase, EdgeStep } from '../generator/edgeCase.ts';
 import { list, type Invocation } from '../generator/index.ts';
@@ -40,7 +39,7 @@ interface Question {
 
 export function* edgeCases(run: FinishedRun, options: RunnerOptions): Iterable<Step> {
   const { port, clients, timings, progress } = run;
-  if (options.asksEdgeCases !== true || !applies('edge-cases', options.revision) || !isServing(run)) return;
+  if (options.asksEdgeCases !== true || !isServing(run)) return;
   const questions = questionsOf(run, options);
   if (questions.length === 0) return;
   const player = new Player(run);
@@ -72,7 +71,7 @@ function isServing({ history, clients, progress, hasFinalReads, isAllDown }: Fin
 }
 
 /** The cases whose results follow both from the claim and from the levels that are checked. */
-function questionsOf(run: FinishedRun, { description, revision }: RunnerOptions): readonly Question[] {
+function questionsOf(run: FinishedRun, { description }: RunnerOptions): readonly Question[] {
   const { workload, clients, levels, roster } = run;
   const { claim } = description;
   // A write may leave earlier values as siblings, which no spec describes.
@@ -80,7 +79,7 @@ function questionsOf(run: FinishedRun, { description, revision }: RunnerOptions)
   const isDefined = (premises: readonly EdgeCasePremise[], showsOwn: boolean): boolean =>
     isDefinedBy(premises, claim.guarantees, showsOwn) && isDefinedBy(premises, levels, showsOwn);
   const showsOwn = claim.showsOwn !== undefined && !roster.isProxied;
-  const mayLag = claim.showsOwn === 'eventually' && applies('repeated-edge-reads', revision);
+  const mayLag = claim.showsOwn === 'eventually';
   const [node] = nodesOf(clients.workloadOptions);
   const atOneNode = { node, lagMs: mayLag ? claim.converges!.deadlineMs : 0 };
   return (workload.edgeCases ?? [])

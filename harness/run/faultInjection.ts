@@ -113,7 +113,6 @@ export class FaultInjection implements DirectedFaults {
     const nemesis = new Nemesis({
       nodes,
       knowledge: this.leaderWatch,
-      revision: options.revision,
       roles,
       schedule: timed,
       firstFreeId: schedule.reduce((free, { id }) => Math.max(free, id + 1), 0),
@@ -124,7 +123,7 @@ export class FaultInjection implements DirectedFaults {
     this.batches = new Batches({
       port,
       timeoutMs: timings.performTimeoutMs,
-      awaitsRestarts: options.hasLiteralFaults === true || testsReferenceModel(config),
+      awaitsRestarts: testsReferenceModel(config),
       onActions: (actions) => parts.clients.onPerformed(actions),
       onBatch: (performed, starting) => this.completeBatch(performed, starting),
       onStartFailed: (node) => this.nemesis.startFailed(node),
@@ -184,7 +183,7 @@ export class FaultInjection implements DirectedFaults {
   }
 
   private get leaderTarget(): NodeId | null {
-    return this.options.hasLiteralFaults === true ? this.leaderWatch.literalTarget : this.leaderWatch.target;
+    return this.leaderWatch.target;
   }
 
   get active(): Nemesis['active'] {

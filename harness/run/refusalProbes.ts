@@ -7,12 +7,11 @@
 import type { NodeId } from '../base/ids.ts';
 import { attemptOutcome } from '../client/outcome.ts';
 import { serviceOf, toWire } from '../client/profile.ts';
-import type { LearntShapes, RefusalReader } from '../client/refusals.ts';
+import type { RefusalReader } from '../client/refusals.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Refusal } from '../contract/event.ts';
 import type { Exchanges } from '../contract/runtime.ts';
-import { afterCatchingUp, EarlierReader } from './earlierRefusals.ts';
 import { questionsByKind, type Question, type Questions } from './refusalQuestions.ts';
 
 export interface RefusalProbesOptions {
@@ -40,14 +39,12 @@ const pausesBeforeGranted = 6;
 
 export class RefusalProbes {
   private readonly options: RefusalProbesOptions;
-  private readonly isEarlier: boolean;
   private keys = 0;
   /** Whether pauses follow each preparation. */
   private isPatient = false;
 
   constructor(options: RefusalProbesOptions) {
     this.options = options;
-    this.isEarlier = options.reader instanceof EarlierReader;
   }
 
   /** `writer` has accepted a write. A kind whose probes are cut short stays unknown to the reader. */
@@ -63,26 +60,23 @@ export class RefusalProbes {
   private *learn(kind: ActionKind, questions: Questions, writer: NodeId): Exchanges {
     const { nodes, reader } = this.options;
     const serving: NodeId[] = [];
-    const declined: { node: NodeId; action: Action; shape: string }[] = [];
+    const declined: string[] = [];
     for (const node of nodes) {
       const action = yield* this.prepare(questions.granted, writer);
       if (action === undefined) return;
       const { isOk, shape } = yield* this.ask(node, action);
       if (isOk) serving.push(node);
-      else if (shape !== undefined) declined.push({ node, action, shape });
+      else if (shape !== undefined) declined.push(shape);
     }
     if (serving.length === 0) return;
 
     const shapes: Map<string, Refusal | null> = yield* this.refusalsAt(serving, questions, writer);
     const refused = [...shapes.keys()];
-    for (const { node, action, shape } of declined) {
-      const last = yield* this.lastShape(node, action, shape, shapes);
-      if (last !== undefined) shapes.set(last, null);
-    }
-    for (const shape of yield* this.abortsAt(writer, questions, shapes)) shapes.set(shape, null);
+    for (const shape of declined) shapes.set(shape, null);
+    for (const shape of yield* this.abortsAt(writer, questions)) shapes.set(shape, null);
     reader.learnt.set(kind, shapes);
     // One response has had both meanings. A replica may have lagged, or the key may still have been locked.
-    if (this.isPatient || this.isEarlier || refused.every((shape) => shapes.get(shape))) return;
+    if (this.isPatient || refused.every((shape) => shapes.get(shape))) return;
     this.isPatient = true;
     yield* this.learn(kind, questions, writer);
   }
@@ -121,26 +115,12 @@ export class RefusalProbes {
     return shapes;
   }
 
-  private *lastShape(
-    node: NodeId,
-    action: Action,
-    first: string | undefined,
-    shapes: LearntShapes,
-  ): Exchanges<string | undefined> {
-    return this.isEarlier ? yield* afterCatchingUp(first, shapes, () => this.ask(node, action)) : first;
-  }
-
   /** The responses to requests that must all succeed, and may be sent at once. They also show a node that has stopped serving. */
-  private *abortsAt(
-    writer: NodeId,
-    { granted }: Questions,
-    shapes: LearntShapes,
-  ): Exchanges<readonly string[]> {
+  private *abortsAt(writer: NodeId, { granted }: Questions): Exchanges<readonly string[]> {
     const action = yield* this.prepare(granted, writer);
     if (action === undefined) return [];
     const { shape: first } = yield* this.ask(writer, action);
-    const last = yield* this.lastShape(writer, action, first, shapes);
-    if (last !== undefined) return [last];
+    if (first !== undefined) return [first];
     const replies = granted.isRepeatable === true ? yield* this.askAtOnce(writer, action, burst) : [];
     return replies.flatMap(({ shape }) => shape ?? []);
   }

@@ -12,7 +12,6 @@ import { attemptOutcome } from '../client/outcome.ts';
 import { serviceOf, toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
 import { operationsOf, type Op } from '../contract/event.ts';
-import { applies } from '../contract/revisions.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { specOfWorkload } from '../generator/workload.ts';
@@ -124,7 +123,7 @@ function* askUntilClear(
 
 /** Null if a node exited. It is restarted, because the run may still need it for a write. */
 function* ask(
-  { requests, port, timings, profile }: FinishedRun,
+  { requests, port, timings }: FinishedRun,
   questions: readonly Question[],
   isRetry = false,
 ): Generator<Step, readonly Answer[] | null> {
@@ -150,8 +149,7 @@ function* ask(
   };
   // A node that speaks another protocol may only choke on the request once its connection is closed.
   const hasTimeout = answers.some(({ outcome }) => outcome.kind === 'timeout');
-  if (hasTimeout && applies('survey-aftermath', profile.revision))
-    yield { ...pauseUntil(port.inMs(pauseMs)), onExited, isProbing: true };
+  if (hasTimeout) yield { ...pauseUntil(port.inMs(pauseMs)), onExited, isProbing: true };
   return hasCrashed ? null : answers;
 }
 

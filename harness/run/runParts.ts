@@ -9,7 +9,6 @@ import type { ConvergenceTiming } from '../contract/claim.ts';
 import { testsReferenceModel } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
 import { stretchOf } from '../contract/pace.ts';
-import { applies } from '../contract/revisions.ts';
 import type { FirstWrite } from '../contract/runtime.ts';
 import { isOfAbsences } from '../faults/heldFault.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
@@ -119,7 +118,7 @@ export class RunParts implements DirectedRun {
   }
 
   private createClients(refusals: RunRefusals): ClientPool {
-    const { config, description, workload, revision, lead } = this.options;
+    const { config, description, workload, lead } = this.options;
     const { claim, deduplicates } = description;
     const { port, timings } = this;
     return new ClientPool({
@@ -127,12 +126,11 @@ export class RunParts implements DirectedRun {
       nodes: this.options.entrances ?? this.entrances,
       workload,
       profile: this.profile,
-      revision,
       refusals: refusals.reader,
       deduplicates,
       sessions: sessionsFor(claim, config.guarantee),
       converges: this.settling,
-      ...(lead === undefined && randomRunFor(claim, checkedLevels(this.options), revision)),
+      ...(lead === undefined && randomRunFor(claim, checkedLevels(this.options))),
       attemptTimeoutMs: timings.attemptTimeoutMs,
       operationTimeoutMs: timings.operationTimeoutMs,
       prng: createPrng(config.seed).fork('run'),
@@ -158,9 +156,9 @@ export class RunParts implements DirectedRun {
   }
 
   private createRecovery(): Recovery {
-    const { config, description, workload, state, revision } = this.options;
+    const { config, description, workload, state } = this.options;
     const { profile } = this;
-    const quietMs = applies('quiet-recovery', revision) ? (this.options.quietMs ?? 0) : 0;
+    const quietMs = this.options.quietMs ?? 0;
     const showsFollowing = state?.raft !== undefined || testsReferenceModel(config);
     return new Recovery({
       nodes: () => (description.roster.fronts.length > 0 ? this.entrances : this.faults.nodes),
@@ -169,7 +167,7 @@ export class RunParts implements DirectedRun {
       // A probe is a read, which could refresh what a node has cached.
       probe: quietMs > 0 ? null : probeOf(workload, serviceOf(profile)),
       followed: (node) => this.states?.followedBy(node),
-      trustsRefusals: !showsFollowing && applies('prompt-recovery', revision),
+      trustsRefusals: !showsFollowing,
       requests: this.requests,
       onResponse: (node) => this.responses.onProbed(node),
       attemptTimeoutMs: this.timings.attemptTimeoutMs,

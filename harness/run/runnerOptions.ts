@@ -19,10 +19,6 @@ export interface RunnerOptions {
   readonly memberHooks?: System['memberHooks'];
   /** The node that the program is told to make its first leader. */
   readonly leader?: NodeId;
-  /** For scenarios of the oldest revision, whose failures depend on it: faults guess the leader, and wait for restarts. */
-  readonly hasLiteralFaults?: boolean;
-  /** See contract/revisions.ts. Default: the newest. */
-  readonly revision?: number | undefined;
   /** Overrides the nodes that clients connect to. */
   readonly entrances?: readonly NodeId[];
   /** The service's API. Defaults to the built-in key–value profile. */

@@ -3,7 +3,6 @@ import type { ClientPoolOptions } from '../client/clientPoolOptions.ts';
 import type { Claim, ConvergenceTiming } from '../contract/claim.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
-import { applies } from '../contract/revisions.ts';
 import { implies } from '../verdict/levels.ts';
 import { hasMovedAgainst } from '../verdict/sessions.ts';
 
@@ -25,7 +24,6 @@ export function settlingFor(
 export function randomRunFor(
   { writeOrder }: Claim,
   levels: readonly Guarantee[],
-  revision: number | undefined,
 ): Pick<ClientPoolOptions, 'sparesKeys' | 'mayRollBack' | 'asksEveryNode'> {
   const checks = (weaker: Guarantee): boolean => levels.some((level) => implies(level, weaker));
   // A run that forbids stale reads sees a rollback in its ordinary reads, and finds fewer stale reads if its keys change early.
@@ -33,8 +31,8 @@ export function randomRunFor(
   return {
     // The verdict on these depends on the final reads.
     sparesKeys: checks('convergence') || checks('no-lost-writes') || checks('strong-snapshot-isolation'),
-    mayRollBack: mayHideLoss && applies('uncovered-rollbacks', revision),
-    asksEveryNode: applies('every-node-asked', revision),
+    mayRollBack: mayHideLoss,
+    asksEveryNode: true,
   };
 }
 

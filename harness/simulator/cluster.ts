@@ -93,7 +93,6 @@ export class SimCluster implements VirtualCluster {
     );
     const { network } = this;
     network.trace = setup.trace;
-    network.revision = personality.revision;
     const legOf = this.legOf.bind(this);
     const carrier = new SimCarrier({
       network,

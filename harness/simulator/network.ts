@@ -8,7 +8,6 @@ import type { Prng } from '../base/prng.ts';
 import { fieldsOf, type Json } from '../base/json.ts';
 import type { MessageRecord, SocketDetails } from '../contract/messageRecord.ts';
 import type { Leg, Legs, NetworkLatency } from '../contract/latency.ts';
-import { applies } from '../contract/revisions.ts';
 import { type LinkRule, openLink } from '../contract/runtime.ts';
 import type { TrappedMessage } from '../contract/trap.ts';
 import { sampleUs as sampleTravelUs } from '../latency/sample.ts';
@@ -139,8 +138,6 @@ export class SimNetwork {
   /** The packets that were handed to a link, whatever became of them. */
   sentCount = 0;
   trace: Trace | undefined;
-  /** See contract/revisions.ts. Default: the newest. */
-  revision: number | undefined;
   /** If set, messages travel through it, so that each can be watched, held or dropped. */
   flights: Flights | undefined;
   /** Called for each message that arrives. */
@@ -264,8 +261,7 @@ export class SimNetwork {
 
   private transmit(packet: Packet): void {
     const { link } = packet;
-    if (link.rule.bytesPerSecond === null || !applies('drained-links', this.revision))
-      return this.depart(packet);
+    if (link.rule.bytesPerSecond === null) return this.depart(packet);
     // A duplicate needs a place of its own.
     const queued = { ...packet };
     link.queued.add(queued);
@@ -338,8 +334,6 @@ export class SimNetwork {
     let atUs = nowUs + travelUs;
     if (rule.delayMs > 0) atUs += Math.round(rule.delayMs * 1000);
     if (rule.jitterMs > 0) atUs += prng.int(0, Math.round(rule.jitterMs * 1000) + 1);
-    if (rule.bytesPerSecond !== null && !applies('drained-links', this.revision))
-      atUs += this.occupy(packet, rule.bytesPerSecond) - nowUs;
     if (this.personality.ordered && legs === null) {
       atUs = Math.max(atUs, link.lastArrivalUs);
       if (rule.isOvertaken !== true) link.lastArrivalUs = atUs;

@@ -37,8 +37,6 @@ export interface Personality {
   readonly slowSyncs?: SlowSyncs | undefined;
   /** So do these. They change nothing for a program that offers no places. */
   readonly threadPauses?: ThreadPauses | undefined;
-  /** See contract/revisions.ts. Default: the newest. */
-  readonly revision?: number | undefined;
   /** For stored failures: printing takes no virtual time and no random number. */
   readonly hasFreeOutput?: boolean;
 }

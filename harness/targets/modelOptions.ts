@@ -63,16 +63,9 @@ export function regionsOption(network: Pick<NetworkLatency, 'places'>, nodes: nu
 }
 
 /** Parses the user's options. Unset options default to the values that the workload needs. */
-export function optionsForWorkload(
-  model: System,
-  set: readonly string[],
-  workload: string,
-  revision?: number,
-): OptionValues {
+export function optionsForWorkload(model: System, set: readonly string[], workload: string): OptionValues {
   const given = new Set(set.map(optionName));
-  const needed = Object.entries(model.defaultsFor?.(workload, revision) ?? {}).filter(
-    ([name]) => !given.has(name),
-  );
+  const needed = Object.entries(model.defaultsFor?.(workload) ?? {}).filter(([name]) => !given.has(name));
   return { ...optionsOf(model, set), ...Object.fromEntries(needed) };
 }
 

@@ -2,7 +2,7 @@
 
 /** Single quotes are the only quotes in which a shell expands nothing. Plain words stay unquoted, for readability. */
 export function shellQuote(word: string): string {
-  return /^[\w.,:=/+-]+(@\d+)?$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+  return /^[\w.,:=/+-]+(@[\d.]+)?$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
 export function shellCommand(words: readonly string[]): string {

@@ -42,7 +42,7 @@ export function firstWrongStep(spec: SequentialSpec, steps: readonly PlayedStep[
   return undefined;
 }
 
-/** Counts only the cases whose results these levels define. Runs of revision 3 did not wait for a node that may lag. */
+/** Counts only the cases whose results these levels define. Some stored runs did not wait for a node that may lag. */
 export function edgeCases(levels: readonly Guarantee[], showsOwn?: Claim['showsOwn']): Checker {
   const isProof = ({ definedBy, waitedMs }: PlayedCase): boolean =>
     isDefinedBy(definedBy, levels, showsOwn === true || waitedMs !== undefined);

@@ -1,6 +1,6 @@
 /** `--test FILE:NAME` of `jepsen` and `sim`. harness/runtime/functions/host.test.ts has the rules for a function's endings. */
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SimResult } from '../../harness/campaign/result.ts';
 import { runCommand } from '../command.ts';
@@ -97,12 +97,8 @@ describe('a test function', function () {
     assert.equal((JSON.parse(stdout) as SimResult).hash, first.hash);
   });
 
-  it('resets connections by default in a scenario of the first revision', async () => {
+  it('partitions silently by default', async () => {
     assertSays(await run(1, 'sim', 'wrong.mjs:alone', echo), "but got ''");
-    const file = join(folder(), 'latest', 'scenario.json');
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/"revision": ?\d+,/, ''));
-    const { stdout } = await runCommand(['sim', '--replay', file, '--no-store']);
-    assertSays(stdout, "but got 'failed'");
   });
 
   it('tests a simulated reference model', () => run(0, 'sim', 'right.ts:raftFailsOver', '--model', 'raft'));

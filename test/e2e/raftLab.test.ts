@@ -43,8 +43,9 @@ function simulate(lab: string, mistake = '') {
 }
 
 /** The stand-in elects nobody, so only a single node gets through rounds. */
-const pausingSeed =
-  `--manifest ${manifestFile} --nodes 1 --profile rounds@2 --seed 1 --seeds 1 --jobs 1`.split(' ');
+const pausingSeed = `--manifest ${manifestFile} --nodes 1 --profile rounds --seed 1 --seeds 1 --jobs 1`.split(
+  ' ',
+);
 
 describe('the example for Raft labs', function () {
   this.timeout(300_000);

@@ -34,12 +34,12 @@ const leaderFollower = pinsOf({ model: 'leader-follower', timeLimit: 5 }, [
   [
     'counts-same-follower-twice',
     { set: [failover], nodes: 5, profile: 'partition' },
-    seed(10, 'safe-entries-survive'),
+    seed(2, 'safe-entries-survive'),
   ],
   ['ack-received-not-persisted', { profile: 'crash' }, seed(1, 'safe-entries-stay')],
   ['rejoin-keeps-suffix', { set: [failover] }, seed(2, 'log-matching')],
   ['promotes-any-follower', { set: [failover], profile: 'leaders' }, seed(11, 'safe-entries-survive')],
-  ['gap-skipped', { profile: 'crash' }, seed(11, 'safe-entries-stay')],
+  ['gap-skipped', { profile: 'crash' }, seed(4, 'safe-entries-stay')],
   [
     'snapshot-without-sessions',
     { set: ['snapshotEntries=4'], workload: 'append', profile: 'leaders' },
@@ -51,7 +51,7 @@ const leaderFollower = pinsOf({ model: 'leader-follower', timeLimit: 5 }, [
     seed(1, 'snapshot-isolation'),
   ],
   ['stale-leader-read', { set: [failover], profile: 'partition' }, seed(1, 'linearizable')],
-  ['shows-unconfirmed', { set: [failover, 'reads=any'], profile: 'swarm' }, seed(69, 'writes-follow-reads')],
+  ['shows-unconfirmed', { set: [failover, 'reads=any'], profile: 'swarm' }, seed(21, 'writes-follow-reads')],
   ['follower-read-without-index', { set: ['proxy=on'] }, seed(1, 'linearizable')],
 ]);
 
@@ -86,7 +86,7 @@ const quorum = pinsOf({ model: 'quorum', timeLimit: 8 }, [
   ['hint-overwrites-newer', { profile: 'partition' }, seed(1, 'replica-forward')],
   ['hints-count-as-writes', { profile: 'slow' }, seed(1, 'promise-kept')],
   ['no-write-back', { profile: 'slow' }, seed(10, 'promise-kept')],
-  ['no-timestamp-query', { profile: 'partition' }, seed(6, 'linearizable')],
+  ['no-timestamp-query', { profile: 'partition' }, seed(2, 'linearizable')],
   ['quorum-of-live-nodes', { profile: 'partition' }, seed(2, 'promise-kept')],
   ['definite-error-after-write', { profile: 'partition' }, seed(16, 'linearizable')],
   ['counts-same-replica-twice', { profile: 'slow' }, seed(2, 'promise-kept')],
@@ -131,7 +131,7 @@ const crdt = pinsOf({ model: 'crdt', timeLimit: 8, profile: 'partition' }, [
     'dot-reused-after-restart',
     { set: ['type=or-set'], workload: 'set', profile: 'crash' },
     seed(1, 'states-inflate'),
-    clients(17, 'no-lost-writes'),
+    clients(6, 'no-lost-writes'),
   ],
   [
     'lww-by-arrival',
@@ -166,13 +166,13 @@ const causal = pinsOf(
       'dependencies-ignored',
       { set: ['syncInterval=300'], rate: 300, concurrency: 12 },
       seed(1, 'causally-closed'),
-      clients(8, 'ccv'),
+      clients(17, 'ccv'),
     ],
     [
       'own-writes-only-as-dependencies',
       { set: ['syncInterval=300'], rate: 300, concurrency: 12 },
       seed(1, 'writes-know-their-past'),
-      clients(8, 'ccv'),
+      clients(17, 'ccv'),
     ],
     ['context-ignored', { set: ['sessions=roaming'] }, clients(1, 'ccv')],
     ['lamport-not-advanced-on-receive', {}, seed(1, 'writes-know-their-past'), clients(1, 'ccv')],

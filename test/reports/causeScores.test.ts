@@ -34,7 +34,7 @@ describe('a run that looks like another mistake', () => {
     ['quorum', 'last-range-skipped', 504, 'none'],
     ['quorum', 'last-range-skipped', 506, 'none'],
     // The write's version was high enough, but a copy of the older write got a higher one.
-    ['eventual', 'receive-ticks-clock', 102, 'exact'],
+    ['eventual', 'receive-ticks-clock', 109, 'exact'],
     // The new leader had the write, and applied a retry of an older one after it.
     ['raft', 'no-request-dedup', 517, 'none'],
     // A proxy returned an older write that had been applied again, which is no lag.
@@ -43,18 +43,17 @@ describe('a run that looks like another mistake', () => {
     ['leader-follower', 'promotes-any-follower', 910, 'exact'],
     // Votes and reads were correct, but a change of members left two majorities.
     ['raft', 'two-changes-at-once', 922, 'none'],
-    ['raft', 'members-changed-before-own-commit', 939, 'none'],
+    ['raft', 'members-changed-before-own-commit', 988, 'none'],
     // The reader restarted, but a hint overwrote the value.
     ['quorum', 'hint-overwrites-newer', 105, 'none'],
   ] as const)
     it(`gets no false cause: ${model} ${bug}`, async () => {
-      // The comments above describe these seeds under revision 2.
-      const run = (await runOfBug(model, bug, seed, 2)) ?? assert.fail('it passed');
+      const run = (await runOfBug(model, bug, seed)) ?? assert.fail('it passed');
       assert.equal(scoreOf(`${model} ${bug}`, run), score);
     });
 
   it('blames no restart for a write that a causal store had received, but held back', async () => {
-    const run = (await runOfBug('causal', 'dependencies-ignored', 108, 3)) ?? assert.fail('it passed');
+    const run = (await runOfBug('causal', 'dependencies-ignored', 108)) ?? assert.fail('it passed');
     assert.equal(scoreOf('causal dependencies-ignored', run), 'none');
   });
 
@@ -89,17 +88,14 @@ describe('a lost write beside a stale read', () => {
 /** For each planted bug, these seeds are tried until enough of them fail. */
 const search = { first: 101, last: 112, failures: 2 };
 
-/** Revision 3 adds faults to a seed. These runs are not shrunk, so more of their causes are ruled out than in revision 2. */
-const revisions = [2, 3] as const;
-
-/** By model: how many runs must get an exact cause, so that silence cannot pass. The planted bugs' are by revision. */
-const exactMin: Readonly<Record<string, { bugs: Record<2 | 3, number>; catalogue: number }>> = {
-  raft: { bugs: { 2: 16, 3: 14 }, catalogue: 6 },
-  'leader-follower': { bugs: { 2: 14, 3: 8 }, catalogue: 4 },
-  quorum: { bugs: { 2: 10, 3: 10 }, catalogue: 12 },
-  eventual: { bugs: { 2: 4, 3: 2 }, catalogue: 6 },
-  crdt: { bugs: { 2: 3, 3: 3 }, catalogue: 2 },
-  causal: { bugs: { 2: 5, 3: 3 }, catalogue: 5 },
+/** By model: how many runs must get an exact cause, so that silence cannot pass. */
+const exactMin: Readonly<Record<string, { bugs: number; catalogue: number }>> = {
+  raft: { bugs: 14, catalogue: 6 },
+  'leader-follower': { bugs: 8, catalogue: 4 },
+  quorum: { bugs: 10, catalogue: 12 },
+  eventual: { bugs: 2, catalogue: 6 },
+  crdt: { bugs: 3, catalogue: 2 },
+  causal: { bugs: 3, catalogue: 5 },
 };
 
 /** Reports all false causes at once, since finding the runs takes minutes. */
@@ -120,20 +116,17 @@ describe('the causes of all known mistakes', function () {
   this.timeout(1_200_000);
 
   for (const model of models)
-    for (const revision of revisions) {
-      const define = revision === 3 ? itLong : itFurther;
-      define(`are true of the planted bugs of ${model.name} in revision ${revision}`, async () => {
-        const runs: [string, Recorded][] = [];
-        for (const { name } of plantableBugs(model)) {
-          const enough = runs.length + search.failures;
-          for (let seed = search.first; seed <= search.last && runs.length < enough; seed++) {
-            const run = await runOfBug(model.name, name, seed, revision);
-            if (run !== undefined) runs.push([`${model.name} ${name}`, run]);
-          }
+    itLong(`are true of the planted bugs of ${model.name}`, async () => {
+      const runs: [string, Recorded][] = [];
+      for (const { name } of plantableBugs(model)) {
+        const enough = runs.length + search.failures;
+        for (let seed = search.first; seed <= search.last && runs.length < enough; seed++) {
+          const run = await runOfBug(model.name, name, seed);
+          if (run !== undefined) runs.push([`${model.name} ${name}`, run]);
         }
-        assertScores(runs, exactMin[model.name]!.bugs[revision]);
-      });
-    }
+      }
+      assertScores(runs, exactMin[model.name]!.bugs);
+    });
 
   for (const family of families)
     itFurther(`are true of the catalogue's programs for ${family.model}`, async function () {

@@ -17,12 +17,7 @@ import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import type { Recorded } from './acceptableCauses.ts';
 
 /** Undefined if clients saw nothing wrong with this seed. */
-export async function runOfBug(
-  model: string,
-  bug: string,
-  seed: number,
-  revision?: number,
-): Promise<Recorded | undefined> {
+export async function runOfBug(model: string, bug: string, seed: number): Promise<Recorded | undefined> {
   const known = models.find(({ name }) => name === model)!;
   const { needs = {}, options } = plantableBugs(known).find(({ name }) => name === bug)!;
   const needed = Object.entries(needs.options ?? {}).map(([name, values]) => [name, values[0]] as const);
@@ -34,7 +29,6 @@ export async function runOfBug(
   const checked = await referenceSubject(withDefaults({ model, bug, set, ...workload, timeLimit: 3 }));
   const subject: typeof checked = {
     ...checked,
-    campaign: { ...checked.campaign, ...(revision !== undefined && { revision }) },
     simulate: (plan, trace) =>
       Promise.resolve(simulatePlan({ ...plan, model: withoutInvariants(plan.model) }, trace)),
   };

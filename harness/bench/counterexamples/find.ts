@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { BenchVerdict, Counterexample } from '../../contract/bench.ts';
+import { release } from '../../build/release.ts';
 import type { ScenarioFile } from '../../campaign/stored/scenarioFile.ts';
 import { referenceSubject, shrinkSeed, type SimSubject } from '../../campaign/serve.ts';
 import { planScenario, type Scenario } from '../../campaign/trials/scenario.ts';
@@ -89,7 +90,7 @@ function confirmed(
   const trial = trialOf(plan, simulated);
   if (trial.kind !== 'linearizable') return undefined;
   const explanation = phraseOf(trial, trial.explanation);
-  const contents: ScenarioFile = { version: 1, options, scenario };
+  const contents: ScenarioFile = { version: 1, release: release(), hash: trial.hash, options, scenario };
   const digest = createHash('sha256').update(JSON.stringify(contents)).digest('hex').slice(0, 8);
   const { r, w } = plan.config.options;
   const { wallSkewMs } = plan.personality;

@@ -5,17 +5,19 @@ import { replayLine } from '../../store/runFolder.ts';
 import { diagnosisOf, resultsIn, type FindingOptions } from '../findings.ts';
 import { perMinute, simResultOf, summaryOf, withRepro, type SimResult } from '../result.ts';
 import type { RecordedRun } from '../serve.ts';
-import type { Scenario } from '../trials/scenario.ts';
+import { otherRunCaveat, type OpenedScenario } from '../stored/scenarioFile.ts';
 import type { Workers } from '../workers.ts';
 
 export async function replayPlayground(
   path: string,
-  scenario: Scenario,
+  stored: OpenedScenario,
   workers: Workers,
   options: FindingOptions,
 ): Promise<SimResult> {
   const startedMs = performance.now();
-  const run = await workers.record({ kind: 'replay', scenario });
+  const run = await workers.record({ kind: 'replay', scenario: stored.scenario });
+  const changed = otherRunCaveat(stored, run?.trial.hash);
+  if (changed !== undefined) options.onWarning?.(changed);
   const summary = summaryOf(run === undefined ? [] : [run.trial]);
   // A session is one run, and need not have the faults that a campaign needs.
   const gaps = summary.gaps.filter(({ code }) => code !== 'no-fault');

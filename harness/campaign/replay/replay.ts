@@ -3,10 +3,10 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
-import { oldestRevision } from '../../contract/revisions.ts';
 import { selectsProgram, type CampaignOptions } from '../campaign.ts';
 import {
   originalSchedulePath,
+  otherRunCaveat,
   readScenario,
   type OpenedScenario,
   type ScenarioFile,
@@ -27,7 +27,7 @@ import {
 } from './replacement.ts';
 import { retry, runUntilFound } from './retries.ts';
 import { replaySummary } from './summary.ts';
-import { directedProfile, formatProfile } from '../trials/profileName.ts';
+import { directedProfile } from '../trials/trialPlan.ts';
 
 export interface ReplayOptions extends FindingOptions, Replacement, Pick<CampaignOptions, 'isolation'> {
   /** Replay only the scenario, even if it passes. */
@@ -41,7 +41,7 @@ export async function replayScenario(path: string, options: ReplayOptions): Prom
   const stored = openReplay(path, options);
   const { scenario, flags } = stored;
   return Workers.use(flags, options.signal, async (workers) => {
-    if (scenario.moves !== undefined) return replayPlayground(path, scenario, workers, options);
+    if (scenario.moves !== undefined) return replayPlayground(path, stored, workers, options);
     if (selectsProgram(flags)) requireSameWorkload(stored, workers);
     return withCaveat(await replayFailure(path, stored, workers, options), workers.fallback);
   });
@@ -62,14 +62,13 @@ export function openReplay(
 /** The options under which the scenario's seed gives the run that failed. The scenario itself overrides what they add. */
 function originalOptions(path: string, { options, scenario }: ScenarioFile): CampaignOptions {
   if (scenario.moves !== undefined) return options;
-  const { revision = oldestRevision } = scenario;
-  if (options.test !== undefined) return { ...options, profile: formatProfile(directedProfile, revision) };
+  if (options.test !== undefined) return { ...options, profile: directedProfile };
   // `latest` will point elsewhere once a failure is stored.
   const real = realpathSync(path);
   const schedule = originalSchedulePath(statSync(real).isDirectory() ? real : dirname(real));
   return {
     ...options,
-    profile: formatProfile(scenario.profile, revision),
+    profile: scenario.profile,
     ...(existsSync(schedule) && { schedule }),
   };
 }
@@ -105,7 +104,8 @@ async function replayFailure(
   const stages = [exact, ...retries].filter(({ trials }) => trials.length > 0);
   const isStopped = options.signal?.aborted === true;
   const summary = replaySummary(stages, isStopped, scenario.hasFinalReads);
-  const judged = simResultOf(summary, speed, workers.options);
+  const changed = otherRunCaveat(stored, exact.trials[0]?.hash);
+  const judged = withCaveat(simResultOf(summary, speed, workers.options), changed);
   const program = programPathOf(workers.options);
   const repro = replayCommand(path, options);
   const result = {

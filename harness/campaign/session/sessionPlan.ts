@@ -3,7 +3,6 @@ import { createPrng } from '../../base/prng.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import type { System } from '../../contract/system.ts';
-import { firstRevision } from '../../contract/revisions.ts';
 import { messageFault } from '../../faults/triggered.ts';
 import { simRuntime } from '../../simulator/abilities.ts';
 import type { Latency } from '../../simulator/latency.ts';
@@ -69,8 +68,6 @@ export function planSession<Model extends System>(
     config: { ...config, faults, concurrency: concurrencyFor(entrances.length) },
     workload: inBackground(workload, entrances.length),
     simProfile: { name: 'playground' },
-    // Links and saved sessions name no revision.
-    revision: firstRevision,
     personality,
     prng: createPrng(`playground/${setup.seed}`),
     session,

@@ -1,9 +1,10 @@
 /** The scenario.json of a simulated run, which `sim --replay` reads back. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { release } from '../../build/release.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { functionNamed } from '../../contract/functionName.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { scenarioPath } from '../../store/runFolder.ts';
 import { simulatedReference } from '../../targets/reference/simulated.ts';
@@ -15,10 +16,12 @@ import { planSession } from '../session/sessionPlan.ts';
 import type { Scenario } from '../trials/scenario.ts';
 import type { StoredFailure } from './failures.ts';
 import { originOf, possiblePrograms, type Origin } from './origin.ts';
-import { withRevision } from './earlierScenarios.ts';
 
 export interface ScenarioFile {
   readonly version: 1;
+  /** The release that stored it, and the hash of its run then. Earlier releases wrote neither. */
+  readonly release?: string;
+  readonly hash?: string;
   readonly options: CampaignOptions;
   /** Where it was written, if it names a program. Earlier releases wrote neither this field nor the next two. */
   readonly origin?: Origin;
@@ -34,6 +37,20 @@ export interface OpenedScenario extends Omit<ScenarioFile, 'origin'> {
   readonly candidates?: readonly CampaignOptions[];
 }
 
+/** With these fields, earlier releases chose among their simulators. */
+const retiredFields: ReadonlySet<string> = new Set([
+  'revision',
+  'observesNodes',
+  'sparesKeys',
+  'knowsRegions',
+  'hasStrictSockets',
+  'hasDurableSetup',
+  'breaksFiles',
+  'followsProtocol',
+  'losesDirectWrites',
+  'slowsRetries',
+]);
+
 /** `folder` is the run's folder, which must exist. */
 export function scenarioFileFor(run: RecordedRun, given: CampaignOptions, folder: string): ScenarioFile {
   const options = absoluteOptions(given, run);
@@ -41,6 +58,8 @@ export function scenarioFileFor(run: RecordedRun, given: CampaignOptions, folder
   const [failure] = run.storedFailures;
   return {
     version: 1,
+    release: release(),
+    hash: run.trial.hash,
     options,
     ...(origin && { origin }),
     workload: run.config.workload,
@@ -64,10 +83,26 @@ export function readScenario(path: string): OpenedScenario {
   if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);
   const valid = stored as ScenarioFile;
   try {
-    return withProgramFound(withValidSession({ ...valid, scenario: withRevision(valid.scenario) }), file);
+    return withProgramFound(
+      withValidSession({ ...valid, scenario: withoutRetiredFields(valid.scenario) }),
+      file,
+    );
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(`${file} is malformed: ${error.message}`) : error;
   }
+}
+
+function withoutRetiredFields(scenario: Scenario): Scenario {
+  return Object.fromEntries(
+    Object.entries(scenario).filter(([name]) => !retiredFields.has(name)),
+  ) as Scenario;
+}
+
+/** `hash` is that of the replay. Undefined if this release stored the scenario, since only a changed program then changes its run. */
+export function otherRunCaveat(stored: OpenedScenario, hash: string | undefined): Phrase | undefined {
+  if (hash === undefined || hash === stored.hash || stored.release === release()) return undefined;
+  if (stored.release === undefined) return message('scenario-of-unknown-release');
+  return message('scenario-of-other-release', { stored: stored.release, running: release() });
 }
 
 function withProgramFound({ origin, ...stored }: ScenarioFile, file: string): OpenedScenario {

@@ -3,7 +3,6 @@ import type { System } from '../../contract/system.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
 import { choose } from '../../text/choice.ts';
 import { edgeCaseEvent, type Op } from '../../contract/event.ts';
-import { applies, newestRevision, oldestRevision } from '../../contract/revisions.ts';
 import type { Round } from '../../contract/round.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { isThreadPause, type ThreadPauses } from '../../contract/threadPauses.ts';
@@ -13,7 +12,6 @@ import { exhausted } from '../../generator/leaves.ts';
 import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
 import { quietNetwork } from '../../simulator/network.ts';
 import type { SlowSyncs } from '../../simulator/personality.ts';
-import type { PlanSettings } from '../../engine/plan.ts';
 import type { Lapse } from '../laggards/lapse.ts';
 import { laggardsProfile } from '../laggards/profile.ts';
 import { sessionIn } from '../session/parse.ts';
@@ -38,8 +36,6 @@ export interface Scenario {
   /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
   readonly seed: number;
   readonly profile: string;
-  /** See contract/revisions.ts. Default: the oldest. */
-  readonly revision?: number;
   /** Selects the random latencies and timeouts. 0 selects those of the seed. */
   readonly timing: number;
   readonly nodes: number;
@@ -111,7 +107,6 @@ export function recordSeed<Model extends System>(
     scenarioOf: (history) => ({
       seed,
       profile: plan.simProfile.name,
-      revision: plan.revision ?? newestRevision,
       timing: 0,
       nodes: config.nodes,
       concurrency: config.concurrency,
@@ -137,8 +132,7 @@ export function recordSeed<Model extends System>(
 
 /** The fields with which a scenario keeps all that follows the final reads of this plan. */
 export function epilogueOf(plan: TrialPlan): Pick<Scenario, 'demandsCatchUp' | 'asksEdgeCases'> {
-  const asks = plan.asksEdgeCases === true && applies('edge-cases', plan.revision);
-  return { demandsCatchUp: true, ...(asks && { asksEdgeCases: true }) };
+  return { demandsCatchUp: true, ...(plan.asksEdgeCases === true && { asksEdgeCases: true }) };
 }
 
 export function planScenario<Model extends System>(
@@ -147,9 +141,7 @@ export function planScenario<Model extends System>(
 ): TrialPlan<Model> {
   const { target } = campaign;
   if (scenario.moves !== undefined) return planSession(target, sessionIn(target.settings, scenario));
-  const { revision = oldestRevision } = scenario;
-  const declared = applies('declared-protocol', revision) ? campaign : withoutProtocol(campaign);
-  const plan = planEvents({ ...declared, revision }, scenario);
+  const plan = planEvents(campaign, scenario);
   const personality = {
     ...plan.personality,
     hasFreeOutput: scenario.hasFreeOutput === true,
@@ -157,26 +149,17 @@ export function planScenario<Model extends System>(
     threadPauses: admitsDelays(plan) ? scenario.threadPauses : undefined,
   };
   // A scenario may have been shrunk or edited, so its figures would not be those of the challenge.
-  return { ...plan, personality, revision, isMeasured: false };
-}
-
-function withoutProtocol<Model extends System>(campaign: Campaign<Model>): Campaign<Model> {
-  const { target } = campaign;
-  if (target.model.protocol === undefined) return campaign;
-  return { ...campaign, target: { ...target, model: { ...target.model, protocol: undefined } } };
+  return { ...plan, personality, isMeasured: false };
 }
 
 function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: Scenario): TrialPlan<Model> {
   const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
-  const { target, revision } = campaign;
-  const ignoresRegions = !applies('known-regions', revision);
+  const { target } = campaign;
   // A directed test is its own script.
   if (campaign.test !== undefined) {
-    const settings: PlanSettings = { ...target.settings, ignoresRegions };
-    const plan = planTest({ ...target, settings }, campaign.test, seed, {
+    const plan = planTest(target, campaign.test, seed, {
       actions: scenario.actions,
       omittedSteps: scenario.omittedSteps,
-      revision,
     });
     return timing === 0 ? plan : { ...plan, prng: plan.prng.fork(`timing-${timing}`) };
   }
@@ -184,7 +167,7 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
   const { rounds, lapses, hasFinalReads } = scenario;
   const scriptedProfile = scriptedProfileOf(scenario);
   const timed = scriptedProfile === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
-  const settings = { ...campaign.settings, nodes, timeLimit, ignoresRegions, ...timed };
+  const settings = { ...campaign.settings, nodes, timeLimit, ...timed };
   const profiles = [
     scriptedProfile ?? choose('profile', [...timedProfiles, maelstromProfile], scenario.profile),
   ];
@@ -201,14 +184,12 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
     awaitsCatchUp: scenario.demandsCatchUp === true && plan.awaitsCatchUp,
     workload: {
       ...workload,
-      keepsKeys: workload.keepsKeys === true || !applies('spared-keys', revision),
       ...(operations !== null && { generator: () => scripted(operations, workload.precondition) }),
       ...(!hasFinalReads && { finalGenerator: () => exhausted }),
     },
     personality: scenario.hasQuietNetwork
       ? { ...personality, network: { ...personality.network, ...quietNetwork } }
       : personality,
-    hasLiteralFaults: !applies('observed-nodes', revision),
     prng: timing === 0 ? prng : prng.fork(`timing-${timing}`),
   };
 }

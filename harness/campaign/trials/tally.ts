@@ -24,7 +24,7 @@ import type { FailoverReport } from '../../contract/failover.ts';
 import type { NeverRan } from '../../contract/source.ts';
 import { StatementTally } from '../../simulator/statements.ts';
 
-export interface SeedTraffic extends Traffic, Pick<Trial, 'seed' | 'profile' | 'revision'> {}
+export interface SeedTraffic extends Traffic, Pick<Trial, 'seed' | 'profile'> {}
 
 export interface Summary extends Coded {
   readonly valid: Validity;
@@ -213,8 +213,8 @@ export class Tally {
 
 export function seedTrafficOf(trial: Trial | undefined): SeedTraffic | undefined {
   if (trial?.traffic === undefined) return undefined;
-  const { traffic, seed, profile, revision } = trial;
-  return { ...traffic, seed, profile, revision };
+  const { traffic, seed, profile } = trial;
+  return { ...traffic, seed, profile };
 }
 
 function testNames(tests: readonly Trial[]): NonNullable<Summary['tests']> {

@@ -1,7 +1,7 @@
 /** A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
-import { assumedSkewWarnings } from '../../engine/assumedSkew.ts';
+import { hasUnclaimedSkew } from '../../results/assumptions.ts';
 import { hasCrossing } from '../../results/evidence/crossings.ts';
 import { takeoverAdvice } from '../../results/evidence/failover.ts';
 import { sharedFolderWarnings } from '../../results/evidence/links.ts';
@@ -37,7 +37,6 @@ import type { PlannedRun } from '../../run/plannedRun.ts';
 import type { RunTimings } from '../../run/runnerOptions.ts';
 import { simulate, type RunSetup, type Simulated, type SimulationSetup } from '../../simulator/simulation.ts';
 import type { Trace } from '../../simulator/trace.ts';
-import { applies } from '../../contract/revisions.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
 import { seedAccount, type SeedAccount } from './account.ts';
@@ -74,8 +73,6 @@ export interface Finding extends Coded {
 export interface Trial extends Coded {
   readonly seed: number;
   readonly profile: string;
-  /** See contract/revisions.ts. Absent in the shards of older releases. */
-  readonly revision?: number | undefined;
   /** Set for a directed test that a campaign ran before this seed (../openingTests.ts). It is not one of the seeds. */
   readonly test?: string;
   /** The number of nodes, if it was not the program's usual one (../sizes.ts). */
@@ -171,7 +168,7 @@ export function modelSetupOf(plan: SimPlan<NodeModel>, trace?: Trace): Simulatio
 export function runSetupOf(plan: SimPlan, run: PlannedRun = runnerOf(plan)): RunSetup {
   return {
     run,
-    personality: { ...plan.personality, revision: plan.revision },
+    personality: plan.personality,
     prng: plan.prng,
     limitMs: deadlineMsOf(plan) + run.followUpsMs,
     callLimit: plan.callLimit,
@@ -216,7 +213,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.description.claim.writeOrder),
     ...rejectionWarnings(results.checkers['stats']),
     ...(results.valid === false ? unclaimedFaultWarnings(plan) : []),
-    ...(results.internalFailure ? assumedSkewWarnings(plan.config, plan.revision) : []),
+    ...(results.internalFailure && hasUnclaimedSkew(plan) ? [message('assumed-skew')] : []),
     ...(sampled?.warnings ?? []),
     ...(simulated.caveats ?? []),
     ...(plan.inCampaign && standingOf(results) === 'held' ? undemandedProgress(plan) : []),
@@ -227,7 +224,6 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   return withCoded({
     seed: plan.config.seed,
     profile: plan.simProfile.name,
-    revision: plan.revision,
     operations: history.filter(({ type }) => type === 'invoke').length,
     ...(simulated.isNative && { virtualMs: Math.round(simulated.timeNs / 1e6) }),
     hash,
@@ -238,7 +234,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(results.traffic && { traffic: results.traffic }),
     ...(plan.inCampaign && outcome !== 'failed' && { account: seedAccount(plan, history, results) }),
     ...(caveats.length > 0 && { caveats }),
-    ...(simulated.storm !== undefined && applies('lasting-storms', plan.revision) && { isStormy: true }),
+    ...(simulated.storm !== undefined && { isStormy: true }),
     ...(calmStorm !== undefined && { calmStorm }),
     ...(sampled && { invariants: sampled.invariants }),
     outcome,

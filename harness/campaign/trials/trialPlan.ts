@@ -8,7 +8,6 @@ import { paceOf, stretchOf } from '../../contract/pace.ts';
 import { searchName } from '../../contract/statement.ts';
 import type { System } from '../../contract/system.ts';
 import type { Phrase } from '../../contract/messages/index.ts';
-import { applies, newestRevision } from '../../contract/revisions.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
 import {
   withOpeningFault,
@@ -42,7 +41,9 @@ import { isAfterSend, isTrap } from '../../faults/triggered.ts';
 import { atTimes, burstTimesNs } from '../../generator/bursts.ts';
 import type { Workload } from '../../generator/workload.ts';
 import { planDirected } from '../../engine/directedPlan.ts';
-import { directedProfile } from './profileName.ts';
+
+/** Stands for the profile of a directed test, which brings its own faults. */
+export const directedProfile = 'directed';
 
 /** What all seeds of a campaign share. */
 export interface Campaign<Model extends System = NodeModel> {
@@ -55,8 +56,6 @@ export interface Campaign<Model extends System = NodeModel> {
   readonly profiles: readonly SimProfile[];
   /** This seed has the profile `maelstrom` instead. */
   readonly measuredSeed?: number | undefined;
-  /** See contract/revisions.ts. Default: the newest. */
-  readonly revision?: number | undefined;
   /** If set, a few operations come in bursts during this time, instead of at a steady rate. */
   readonly burstSeconds?: number;
   /** A directed test that every seed runs instead. */
@@ -138,14 +137,12 @@ export function profileOf({ profiles, measuredSeed }: Campaign<System>, seed: nu
 export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
   return {
     ...withThreadPauses(planSeed(campaign, seed), campaign),
-    revision: campaign.revision ?? newestRevision,
     asksEdgeCases: campaign.test === undefined && campaign.skipsEdgeCases !== true,
   };
 }
 
 function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
-  if (campaign.test !== undefined)
-    return planTest(campaign.target, campaign.test, seed, { revision: campaign.revision });
+  if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
   const profile = profileOf(campaign, seed);
   if (profile === roundsProfile) return withPowerLosses(planRounds(campaign, seed));
   if (profile === syncsProfile) return withSlowSyncs(withPowerLosses(planRounds(campaign, seed)), campaign);
@@ -160,10 +157,10 @@ function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number)
 
 /** The settings of a real run, on a network that has only their latency. The seed decides the operations, faults and timing. */
 function planMeasured<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
-  const { target, revision } = campaign;
+  const { target } = campaign;
   const { timeLimit: _, hasDefaultTimeLimit, ...untimed } = campaign.settings;
   const own = hasDefaultTimeLimit && untimed.entries === undefined ? untimed : campaign.settings;
-  const plan = planRun(target, { ...target.settings, ...own, seed, revision }, simRuntime);
+  const plan = planRun(target, { ...target.settings, ...own, seed }, simRuntime);
   return {
     ...plan,
     simProfile: maelstromProfile,
@@ -182,16 +179,13 @@ function quietAt(latency: string | undefined): Personality {
 /** For a timed seed. A given schedule stays as it is, and given faults get no others. */
 function withAddedFaults<Model extends System>(
   drawn: TrialPlan<Model>,
-  { settings, revision }: Campaign<Model>,
+  { settings }: Campaign<Model>,
 ): TrialPlan<Model> {
   if (settings.entries !== undefined) return withKinds(drawn);
   const prng = drawn.prng.fork('added-faults');
   const isMixed = settings.faults === undefined;
-  let plan = drawn;
-  if (applies('added-faults', revision)) {
-    plan = withOpeningFault(plan, prng.fork('opening'));
-    if (isMixed) plan = withSkewedClocks(plan, prng.fork('skew'), revision);
-  }
+  const opened = withOpeningFault(drawn, prng.fork('opening'));
+  const plan = isMixed ? withSkewedClocks(opened, prng.fork('skew')) : opened;
   if (!isMixed || plan.description.durability.value !== 'power-loss') return plan;
   return withKinds(withTimedPowerLosses(plan, prng.fork('power')));
 }
@@ -224,7 +218,7 @@ function withThreadPauses<Model extends System>(
   plan: TrialPlan<Model>,
   campaign: Campaign<Model>,
 ): TrialPlan<Model> {
-  if (!applies('thread-pauses', campaign.revision) || !drawsDelays(plan, campaign)) return plan;
+  if (!drawsDelays(plan, campaign)) return plan;
   if (!plan.prng.fork('has-pauses').chance(threadPausesShare)) return plan;
   return { ...plan, personality: { ...plan.personality, threadPauses: {} } };
 }
@@ -259,9 +253,7 @@ function planRounds<Model extends System>(
   const changesMembers = wantsChanges && description.survives.value?.includes('members') === true;
   const drawn = randomRounds(prng.fork('rounds'), { ...config, count, changesMembers });
   const busy = profileOf(campaign, seed) === syncsProfile ? busier(drawn, prng.fork('busier')) : drawn;
-  const rounds = applies('asked-followers', campaign.revision)
-    ? withFollowers(busy, prng.fork('followers'))
-    : busy;
+  const rounds = withFollowers(busy, prng.fork('followers'));
   const network = networkFor(target, personality.network, prng);
   return {
     ...plan,
@@ -327,7 +319,6 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
       ...settings,
       ...shortenedBy(simProfile, settings),
       seed,
-      revision: campaign.revision,
       set: [...randomOptions(campaign, prng.fork('options')), ...(settings.set ?? [])],
       mix: {
         faults,
@@ -366,14 +357,14 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
 }
 
 function loadOf(campaign: Campaign<System>, { variesLoad }: SimProfile, prng: Prng): Load {
-  const { settings, burstSeconds, revision } = campaign;
-  if (variesLoad !== true || !applies('varied-load', revision)) return usualLoad;
+  const { settings, burstSeconds } = campaign;
+  if (variesLoad !== true) return usualLoad;
   return randomLoad(prng, burstSeconds ?? settings.timeLimit ?? Infinity);
 }
 
 /** The number of clients, unless the user has set it. */
 function clientsOf(
-  { target, revision }: Campaign<System>,
+  { target }: Campaign<System>,
   drawn: RunParameters['concurrency'],
   load: Load,
   nodes: number,
@@ -381,8 +372,7 @@ function clientsOf(
   if (target.model.concurrencyDefault !== undefined) return target.model.concurrencyDefault;
   if (typeof drawn !== 'number') return drawn;
   const clients = Math.round(load.clients * drawn);
-  const isPerNode = target.needsClientPerNode === true && applies('varied-load', revision);
-  return isPerNode ? Math.max(clients, nodes) : clients;
+  return target.needsClientPerNode === true ? Math.max(clients, nodes) : clients;
 }
 
 function shortenedBy(

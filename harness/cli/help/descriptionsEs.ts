@@ -143,7 +143,7 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'simulate Python and JavaScript at their system calls':
     'simula Python y JavaScript al nivel de sus llamadas al sistema',
   'virtual time per run': 'tiempo virtual de cada ejecución',
-  'mix of faults, as NAME or NAME@REVISION: {}': 'mezcla de fallos, como NOMBRE o NOMBRE@REVISIÓN: {}',
+  'mix of faults, as NAME or NAME@RELEASE: {}': 'mezcla de fallos, como NOMBRE o NOMBRE@VERSIÓN: {}',
   'with --replay: do not try the original seed and other timings':
     'con --replay: no intenta la semilla original ni otros tiempos',
   'with --replay: run this node under gdb, or under pdb for Python':

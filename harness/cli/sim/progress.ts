@@ -4,7 +4,7 @@ import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
 import type { SimOptions, SimProgress } from '../../campaign/simulate.ts';
 import type { SimFailure, SimTraffic } from '../../campaign/result.ts';
-import { parseProfile } from '../../campaign/trials/profileName.ts';
+import { profileNameIn } from '../../campaign/trials/profileName.ts';
 import { spelled } from '../spelling.ts';
 import { canRepaint, printNote, showStatus } from '../terminal.ts';
 import { warningLine } from '../words.ts';
@@ -79,7 +79,7 @@ function seedsPrinter(
       const numbered = count === 1 ? seed(first) : words.range(first, first + count - 1);
       const range = budget === undefined ? numbered : words.during(first, budget);
       const profiles =
-        profile === undefined ? words.allProfiles : `${words.profile} ${parseProfile(profile).name}`;
+        profile === undefined ? words.allProfiles : `${words.profile} ${profileNameIn(profile)}`;
       const details = [
         range,
         profiles,

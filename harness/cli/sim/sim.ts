@@ -93,7 +93,7 @@ function addSimFlags(command: Command): Command {
     'Faults and network:': [
       new Option(
         '--profile <name>',
-        `mix of faults, as NAME or NAME@REVISION: ${namesOf(simProfiles)} (default: each in turn)`,
+        `mix of faults, as NAME or NAME@RELEASE: ${namesOf(simProfiles)} (default: each in turn)`,
       ),
       flag('faults', { byDefault: 'random' }),
       flag('fault-interval', { byDefault: 'random' }),

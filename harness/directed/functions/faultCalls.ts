@@ -9,7 +9,7 @@ import type { NemesisEvent } from '../../contract/event.ts';
 import type { LinkCall, NodeCall, Start } from '../../contract/functionCalls.ts';
 import type { TestEnding, TestError } from '../../contract/functionEvents.ts';
 import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
-import type { ClusterAction, LinkRule, Report } from '../../contract/runtime.ts';
+import type { ClusterAction, Report } from '../../contract/runtime.ts';
 import type { ActiveFault } from '../../contract/runView.ts';
 import { healthy, transition, unionOf, type ClusterState } from '../../faults/clusterState.ts';
 import { FailedStarts, withFailures } from '../../faults/failedStarts.ts';
@@ -26,8 +26,6 @@ export interface FaultCallsOptions {
   readonly nodes: readonly NodeId[];
   /** For one action, such as the start of a node. */
   readonly timeoutMs: number;
-  /** Of a partition that names none. */
-  readonly defaultMode: LinkRule['mode'];
   readonly whyNotInjectable: (fault: FaultName) => Phrase | undefined;
   readonly record: (event: NemesisEvent) => void;
 }
@@ -89,9 +87,7 @@ export class FaultCalls {
       case 'resume':
         return this.resume(call.node);
       case 'partition':
-        return this.partition(
-          isolating(call.nodes, this.options.nodes, call.mode ?? this.options.defaultMode),
-        );
+        return this.partition(isolating(call.nodes, this.options.nodes, call.mode ?? 'silent'));
       case 'heal':
         return this.undo('partition', 'links', this.linkActions([]));
     }

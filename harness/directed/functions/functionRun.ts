@@ -11,7 +11,6 @@ import {
   type RunCall,
 } from '../../contract/functionCalls.ts';
 import { functionEvents, type TestEnding } from '../../contract/functionEvents.ts';
-import { applies } from '../../contract/revisions.ts';
 import type { Roster } from '../../contract/roster.ts';
 import type { Command, Report } from '../../contract/runtime.ts';
 import type { RunView } from '../../contract/runView.ts';
@@ -35,7 +34,6 @@ export class FunctionRun implements PlannedRun {
   private readonly operations: OperationCalls | undefined;
   private readonly nodes: readonly Participant[];
   private readonly requestTimeoutMs: number;
-  private readonly keepsCaller: boolean;
   /** The calls that are under way, oldest first. */
   private readonly scripts = new Set<Waits>();
   private timeoutMs: number = functionLimits.timeoutDefaultMs;
@@ -44,7 +42,7 @@ export class FunctionRun implements PlannedRun {
   private isOver = false;
 
   constructor(
-    { config, description, timings, revision, profile, entrances }: RunnerOptions,
+    { config, description, timings, profile, entrances }: RunnerOptions,
     whyNotInjectable: FaultCallsOptions['whyNotInjectable'],
   ) {
     const { roster } = description;
@@ -52,7 +50,6 @@ export class FunctionRun implements PlannedRun {
     this.nodes = participantsOf(roster);
     this.requestTimeoutMs = Math.max(requestTimeoutMinMs, attemptTimeoutMs);
     this.place = config.test!;
-    this.keepsCaller = applies('assertion-callers', revision);
     this.operations =
       profile === undefined || lacksApi(config)
         ? undefined
@@ -66,7 +63,6 @@ export class FunctionRun implements PlannedRun {
       port: this.port,
       nodes: roster.all,
       timeoutMs: performTimeoutMs,
-      defaultMode: applies('silent-partitions', revision) ? 'silent' : 'drop',
       whyNotInjectable,
       record: (event) => this.recorder.nemesis(event),
     });
@@ -135,7 +131,7 @@ export class FunctionRun implements PlannedRun {
       case 'received':
         return this.recorder.received(message.id, message.response);
       case 'ended':
-        return this.end(this.keepsCaller ? message.ending : withoutCaller(message.ending));
+        return this.end(message.ending);
     }
   }
 
@@ -210,10 +206,4 @@ function participantsOf({ all, fronts, roles }: Roster): readonly Participant[] 
     role: Object.keys(roles).find((role) => roles[role]!.includes(name))!,
     isProxy: fronts.includes(name),
   }));
-}
-
-function withoutCaller(ending: TestEnding): TestEnding {
-  if (ending.outcome !== 'failed') return ending;
-  const { caller: _, ...rest } = ending;
-  return rest;
 }

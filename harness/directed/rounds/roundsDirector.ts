@@ -3,7 +3,6 @@ import type { NodeId } from '../../base/ids.ts';
 import { createPrng, type Prng } from '../../base/prng.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
-import { applies } from '../../contract/revisions.ts';
 import { roundEvents, type Round, type RoundStart } from '../../contract/round.ts';
 import { isLeaderless } from '../../contract/systemDescription.ts';
 import { crashOf } from '../../faults/disk.ts';
@@ -212,8 +211,7 @@ export class RoundsDirector implements Director {
    * is a multiple of the pace, which would multiply in every round if such a wait counted.
    */
   private wasWaitNeedless(probingMs: number): boolean {
-    const { description, revision } = this.options;
-    if (!applies('steady-pace', revision)) return false;
+    const { description } = this.options;
     return isLeaderless(description) || probingMs <= this.run.progress.paceMs;
   }
 

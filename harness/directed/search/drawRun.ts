@@ -1,11 +1,9 @@
 /**
  * Draws a run from a statement's conditions. It knows no mistake and expects nothing: checkers/promises judges the history.
  *
- * Most runs are small, and mix many faults. If the conditions state `sizes`, every fourth run varies those instead. A revision has
- * to keep its runs, since repeat commands hold them.
+ * Most runs are small, and mix many faults. If the conditions state `sizes`, every fourth run varies those instead.
  */
 import { createPrng, type Prng } from '../../base/prng.ts';
-import { applies } from '../../contract/revisions.ts';
 import type { Statement } from '../../contract/statement.ts';
 import type { DirectedTest } from '../directedTest.ts';
 import { directedTestNamed } from '../index.ts';
@@ -29,20 +27,13 @@ const seedsPerSizedRun = 4;
 /** For a random script, and for that of a test, which has faults of its own. */
 const strikes = { random: 3, test: 1 };
 
-export function drawRun(
-  statement: Statement,
-  layout: Layout,
-  seed: number,
-  revision?: number,
-): readonly SearchAction[] {
+export function drawRun(statement: Statement, layout: Layout, seed: number): readonly SearchAction[] {
   const prng = createPrng(`search/${seed}`);
   const hasSizes = statement.sizes !== undefined;
   if (hasSizes && seed % seedsPerSizedRun === 1) return sizedRun(statement, layout, seed, prng);
-  if (!applies('overlaid-faults', revision)) return [...mixedRun(statement, layout, prng)];
   const sizedRunsBefore = hasSizes ? Math.ceil((seed - 1) / seedsPerSizedRun) : 0;
   const turn = seed - sizedRunsBefore;
   const run = smallRun(statement, layout, turn, prng);
-  if (!applies('interrupted-repairs', revision)) return run;
   const repairs = [
     new RepairEpisode('f', statement, layout, prng.fork('repair')),
     new ReadRepairEpisode('g', statement, layout, prng.fork('read-repair')),
@@ -115,7 +106,7 @@ function withinSizes(
   return run;
 }
 
-/** It starts once the cluster has accepted a write. All small runs of the first two revisions are of this kind. */
+/** It starts once the cluster has accepted a write. */
 function* mixedRun(statement: Statement, layout: Layout, prng: Prng): Actions {
   // Until a program has had time to find its peers, it need not serve requests.
   if (prng.chance(0.4)) yield { wait: 1000 * statement.patience };

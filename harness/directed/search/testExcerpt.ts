@@ -61,8 +61,7 @@ export class TestExcerpt {
 
   private spelledOut(step: Step): readonly Step[] {
     const { cast, clients, statement } = this;
-    // Earlier revisions lack this step, and have to keep their runs.
-    if ('ask' in step && step.onlyIf === 'recorded-logs') return [];
+    if ('ask' in step && step.isOfLog === true && step.expect === 'anything') return [];
     if ('sweep' in step) return step.sweep;
     if (!('withoutEachNode' in step)) return [step];
     return stepsOfTurns(step, cast.length, clients.hasLeader, statement.data === 'log');

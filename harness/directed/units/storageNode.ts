@@ -155,7 +155,7 @@ export const storageNodeTests: readonly DirectedTest[] = [
       // A 403 says that the write has no effect, so no read may return it.
       { ask: 'read', at: 'each', expect: 'anything' },
       // A read route may hide a line of the log.
-      { ask: 'read', at: 'each', expect: 'anything', isOfLog: true, onlyIf: 'recorded-logs' },
+      { ask: 'read', at: 'each', expect: 'anything', isOfLog: true },
       { ask: 'read', key: 'another', at: 1 },
       writeStatus(2, 403, message('is-follower')),
       // The two common shapes: a single write, and a batch.

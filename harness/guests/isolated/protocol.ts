@@ -28,14 +28,7 @@ type Constant =
 /** The parts of a `Machine` that never change. */
 export interface MachineFacts extends Pick<
   Machine,
-  | Constant
-  | 'preempts'
-  | 'losesPower'
-  | 'tracesLines'
-  | 'hasEndlessInput'
-  | 'revision'
-  | 'hasFreeOutput'
-  | 'stepCpuMs'
+  Constant | 'preempts' | 'losesPower' | 'tracesLines' | 'hasEndlessInput' | 'hasFreeOutput' | 'stepCpuMs'
 > {
   readonly seed: string;
   readonly hasSlowSyncs: boolean;

@@ -173,7 +173,6 @@ function factsOf(machine: Machine): MachineFacts {
   return {
     ...{ script, args, env, hostname, pid, incarnation, workingDirectory },
     subfolder: machine.subfolder,
-    revision: machine.revision,
     hasFreeOutput: machine.hasFreeOutput,
     stepCpuMs: machine.stepCpuMs,
     hasNewDisk: machine.hasNewDisk,

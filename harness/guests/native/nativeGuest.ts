@@ -76,7 +76,7 @@ export class NativeGuest implements Guest {
       return this.machine.exit(message('cannot-execute', { program: start.program, error: pid }).text);
     const { tracee, process } = kernel.addProcess(pid);
     intercept(tracee, kernel.page, kernel.randomBytes(16), hidesRoot(this.machine));
-    seedRandomDevice(tracee, 'executable', this.machine.revision);
+    seedRandomDevice(tracee, 'executable');
     [this.stdin, this.output('stdout'), this.output('stderr')].forEach((file, fd) =>
       process.descriptors.set(fd, file),
     );

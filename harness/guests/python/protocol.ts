@@ -50,13 +50,6 @@ export interface LifeSettings {
   readonly pid: number;
   readonly hostname: string;
   readonly preempts: boolean;
-  /** Whether a pre-emption may also come inside a statement. */
-  readonly splitsStatements: boolean;
-  readonly slowsRetries: boolean;
-  /** Whether virtual time passes sooner in a long `while` loop. */
-  readonly hastensLoops: boolean;
-  /** Whether Linux's other wall clocks are read as such. */
-  readonly hasAllWallClocks: boolean;
   readonly hasFreeOutput: boolean;
   readonly tracesLines: boolean;
   readonly isDebugged: boolean;

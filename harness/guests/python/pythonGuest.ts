@@ -15,7 +15,6 @@ import type { SourceNote } from '../source/notes.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
 import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
-import { applies } from '../../contract/revisions.ts';
 
 /** How much of stderr explains an exit code. */
 const tail = { characters: 2000, lines: 3 };
@@ -76,11 +75,7 @@ export class PythonGuest implements Guest {
     const settings: LifeSettings = {
       ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
       preempts: machine.preempts,
-      splitsStatements: applies('split-statements', machine.revision),
       hasFreeOutput: machine.hasFreeOutput === true,
-      slowsRetries: applies('slow-retries', machine.revision),
-      hasAllWallClocks: applies('all-wall-clocks', machine.revision),
-      hastensLoops: applies('hastened-loops', machine.revision),
       tracesLines: machine.tracesLines,
       isDebugged: pdb !== undefined,
       stepCpuSeconds: machine.stepCpuMs === undefined ? null : machine.stepCpuMs / 1000,
@@ -208,8 +203,7 @@ export class PythonGuest implements Guest {
   }
 }
 
-function loopCpuSecondsOf({ revision, tracesLines }: Machine): number | null {
-  if (!applies('limited-loops', revision)) return null;
+function loopCpuSecondsOf({ tracesLines }: Machine): number | null {
   return tracesLines ? loopLimits.tracedCpuSeconds : loopLimits.cpuSeconds;
 }
 

@@ -7,7 +7,6 @@ import type { NodeId } from '../../base/ids.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { Prng } from '../../base/prng.ts';
 import { openLink, refusesConnections, type LinkRule } from '../../contract/runtime.ts';
-import { applies } from '../../contract/revisions.ts';
 import { clientHopUs } from '../../simulator/personality.ts';
 import { SimNetwork } from '../../simulator/network.ts';
 import type { TransportParts } from '../transport.ts';
@@ -44,8 +43,7 @@ export const observer = 'observer' as NodeId;
 
 export class SocketNetwork {
   readonly network: SimNetwork;
-  /** Absent in revisions without strict sockets. */
-  readonly rules: PortRules | undefined;
+  readonly rules: PortRules;
   /** By the node that each samples. */
   readonly observers = new Map<NodeId, ObserverClient>();
   private readonly parts: TransportParts;
@@ -69,9 +67,7 @@ export class SocketNetwork {
     this.parts = parts;
     this.addresses = addresses;
     this.protocols = protocols;
-    this.rules = applies('strict-sockets', personality.revision)
-      ? new PortRules(simulation.scheduler, addresses)
-      : undefined;
+    this.rules = new PortRules(simulation.scheduler, addresses);
     this.binaries = trace?.limits && new BinaryRecorder(trace.limits.binaryBytes);
     this.clientPrng = prng.fork('clients');
     this.network = new SimNetwork(
@@ -84,7 +80,6 @@ export class SocketNetwork {
       },
     );
     this.network.trace = trace;
-    this.network.revision = personality.revision;
     this.network.onRule = (from, to, rule) => this.onRule(from, to, rule);
   }
 
@@ -131,7 +126,7 @@ export class SocketNetwork {
         if (typeof bound === 'string') return bound;
         return { ...bound, send: (bytes, to) => this.sendDatagram(host, bound.port, bytes, to) };
       },
-      isHeld: (port) => this.rules?.isHeld(host, port) === true,
+      isHeld: (port) => this.rules.isHeld(host, port),
       isUnreachable: (to) => this.isUnreachable(host, to),
       closeAll: () => {
         if (this.hosts.get(node) === host) this.hosts.delete(node);
@@ -181,8 +176,8 @@ export class SocketNetwork {
 
   /** A directed test holds a link so that requests arrive after their senders have given up, as on real processes. */
   private admitsHandshake({ mode }: LinkRule): boolean {
-    const { config, personality } = this.parts;
-    return (mode === 'hold' && config.test !== undefined) || !applies('cut-handshakes', personality.revision);
+    const { config } = this.parts;
+    return mode === 'hold' && config.test !== undefined;
   }
 
   /** The handshake succeeds, and the cut shows only afterwards. */
@@ -200,11 +195,10 @@ export class SocketNetwork {
 
   private countFailure(connection: Connection): void {
     const { from, to } = connection;
-    const { simulation, personality } = this.parts;
+    const { simulation } = this.parts;
     if (!this.addresses.nodes.has(from.node)) return;
     this.network.onFailedConnection?.(from.node, to);
-    if (applies('slow-retries', personality.revision))
-      connection.handshakeUs += from.retries.onFailure(to, simulation.scheduler.nowUs);
+    connection.handshakeUs += from.retries.onFailure(to, simulation.scheduler.nowUs);
   }
 
   /** Nothing is sent on such a connection, so a diagram would not show that the node tried. */
@@ -272,18 +266,15 @@ export class SocketNetwork {
   ): Handler | undefined {
     const binding = table?.get(destination.port);
     if (binding === undefined) return undefined;
-    return this.rules?.admits(from.node, to, binding.hosts, destination) === false
-      ? undefined
-      : binding.handler;
+    return this.rules.admits(from.node, to, binding.hosts, destination) ? binding.handler : undefined;
   }
 
   private route({ node }: Host, transport: Transport, remote: SocketAddress): NodeId | undefined {
-    const owner = this.rules && this.addresses.ownerOnLoopback(node, transport, remote);
+    const owner = this.addresses.ownerOnLoopback(node, transport, remote);
     return owner ?? this.addresses.route(node, transport, remote);
   }
 
   private isUnreachable(from: Host, remote: SocketAddress): boolean {
-    if (this.rules === undefined) return false;
     // A peer's TCP port leads to its link for UDP too, even before the peer has bound that.
     const isLocal =
       this.route(from, 'udp', remote) === from.node && this.route(from, 'tcp', remote) === from.node;
@@ -316,7 +307,7 @@ export class SocketNetwork {
     const [source, target, receiver] =
       sender === 'client' ? [from.node, to, server] : [to, from.node, client];
     if (sender === 'server' && segment === 'end' && connection.acceptor !== undefined)
-      this.rules?.onServerEnd(connection.acceptor, server.local.port, client);
+      this.rules.onServerEnd(connection.acceptor, server.local.port, client);
     const bytes = typeof segment === 'string' ? null : segment;
     const packet = (): Packet => {
       const decoded = (bytes && decode?.(bytes, sender)) ?? null;
@@ -354,7 +345,7 @@ export class SocketNetwork {
     if (to === undefined || !this.isAlive(from)) return;
     // A reply from within the node has to come back to the address that the sender has bound.
     const [bound = '0.0.0.0'] = from.receivers.get(port)?.hosts ?? [];
-    const showsBound = this.rules !== undefined && to === from.node && !isWildcard(bound);
+    const showsBound = to === from.node && !isWildcard(bound);
     const source = { host: showsBound ? asDestination(bound) : this.sourceAddress(from, remote), port };
     const packet = (): Packet => {
       const decoded = this.decodes ? undecoded(bytes) : null;
@@ -435,7 +426,7 @@ export class SocketNetwork {
 
   private sourceAddress({ node }: Host, remote: SocketAddress): string {
     const own = this.addresses.of(node);
-    if (this.rules !== undefined && own.startsWith('127.')) return own;
+    if (own.startsWith('127.')) return own;
     return isLoopback(remote.host) ? loopback : own;
   }
 

@@ -1,7 +1,6 @@
 /** The transport of programs that use sockets. A node is ready once it listens on its port. */
 import type { NodeId } from '../../base/ids.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import { applies } from '../../contract/revisions.ts';
 import type { SimNetwork } from '../../simulator/network.ts';
 import type { Scheduler } from '../../simulator/scheduler.ts';
 import type { GuestProcess, GuestTransport, TransportParts } from '../transport.ts';
@@ -44,7 +43,7 @@ export class SocketTransport implements GuestTransport {
     const clientOf = (node: NodeId): VirtualClient =>
       dialect.client?.(socketsOf(node), scheduler) ?? new VirtualHttpClient(socketsOf(node), scheduler);
     this.ask = this.askWith(clientOf(clients));
-    const holds = dialect.client === undefined && applies('held-connections', parts.personality.revision);
+    const holds = dialect.client === undefined;
     this.inspect = holds ? this.observeWith(socketsOf(observer)) : this.askWith(clientOf(observer));
   }
 
@@ -69,7 +68,7 @@ export class SocketTransport implements GuestTransport {
   }
 
   caveats(): readonly Phrase[] {
-    return this.socketNetwork.rules?.caveats ?? [];
+    return this.socketNetwork.rules.caveats;
   }
 
   private askWith(client: VirtualClient): GuestTransport['ask'] {

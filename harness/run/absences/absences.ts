@@ -14,7 +14,6 @@ import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { ordinaryPace } from '../../contract/pace.ts';
-import { applies } from '../../contract/revisions.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { isOfAbsences } from '../../faults/heldFault.ts';
@@ -194,9 +193,9 @@ export class Absences {
   }
 
   private isKnownToBeVain(node: NodeId): boolean {
-    const { config, revision } = this.options;
+    const { config } = this.options;
     const isNeeded = config.submission?.manifest.random?.needs?.includes(node) === true;
-    return applies('brief-vain-absences', revision) && (isNeeded || !this.canAskOthers(node));
+    return isNeeded || !this.canAskOthers(node);
   }
 
   /** False if clients write only at this node, so that no write could show a takeover. */

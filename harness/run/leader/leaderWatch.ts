@@ -175,16 +175,6 @@ export class LeaderWatch {
     return others[(hint === undefined ? this.guesses : this.guesses >> 1) % others.length] ?? hint ?? null;
   }
 
-  /** The node that `leader` means in a scenario of the oldest revision: the route taken literally, or else the first node. */
-  get literalTarget(): NodeId | null {
-    const { nodes, assumed } = this.options;
-    const { writers, route } = this;
-    const named = this.stated ?? nodeNamed(route.name ?? '', nodes());
-    if (named !== null) return named;
-    if (assumed !== undefined) return writers.isShared ? assumed : (writers.first ?? assumed);
-    return !this.hasRoles && (this.lacksRoute || route.name !== null) ? nodes()[0]! : null;
-  }
-
   private get believed(): NodeId | null {
     return this.contradictions < contradictionsMax ? this.stated : null;
   }

@@ -5,8 +5,7 @@
 import type { NodeId } from '../../base/ids.ts';
 
 export class Writers {
-  /** The nodes that acknowledged the first and the latest write. */
-  first: NodeId | null = null;
+  /** The node that acknowledged the latest write. */
   last: NodeId | null = null;
   /** Several nodes were seen to accept writes side by side. */
   isShared = false;
@@ -42,7 +41,6 @@ export class Writers {
       this.isExclusive ||= isAgain && this.nodes().every((other) => other === node || refusing.has(other));
       accepting.add(node);
     }
-    this.first ??= node;
     this.last = node;
     this.isCurrent = true;
   }

@@ -7,7 +7,6 @@
  */
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { message } from '../../contract/messages/index.ts';
-import { applies } from '../../contract/revisions.ts';
 import { exitWarning } from '../../faults/faultReports.ts';
 import { scriptStep, type FinishedRun, type Step } from '../followUp.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
@@ -47,7 +46,7 @@ export function catchUpMs(
   return stepsMax * 2 * patienceMs({ progress, stalls }, Infinity);
 }
 
-export function* catchUp(run: FinishedRun, { revision }: RunnerOptions): Iterable<Step> {
+export function* catchUp(run: FinishedRun): Iterable<Step> {
   const { history, roster, progress } = run;
   const { caveats, watch } = progress;
   // undemanded.ts and finalDemand.ts say why it is not demanded.
@@ -56,8 +55,7 @@ export function* catchUp(run: FinishedRun, { revision }: RunnerOptions): Iterabl
   if (!hasWholeRoster(history)) return void caveats.push(message('catch-up-after-problem'));
   // Such a run lacks the evidence for a pass.
   if (faultEventsIn(history).some((event) => event.kind === 'recovery-write' && !event.ok)) return;
-  const isUnfollowed =
-    applies('liveness-warnings', revision) && unfollowedCommit(watch, roster.nodes) !== undefined;
+  const isUnfollowed = unfollowedCommit(watch, roster.nodes) !== undefined;
   if (isUnfollowed) yield* stepOf(run, awaitFirstCommit(run), firstCommitMs);
   let isBlind = false;
   const onBlind: OnBlind = (why) => {

@@ -5,7 +5,6 @@
  * second seed is watched in any case.
  */
 import { message } from '../../contract/messages/index.ts';
-import { applies } from '../../contract/revisions.ts';
 import { exitWarning } from '../../faults/faultReports.ts';
 import { scriptStep, type FinishedRun, type Step } from '../followUp.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
@@ -22,7 +21,7 @@ const steadyPaces = 2;
 export function* steadyLeader(run: FinishedRun, options: RunnerOptions): Iterable<Step> {
   const { config, history, port, faults, progress } = run;
   const isNetworkSteady = options.isLive === true || options.hasSteadyNetwork === true;
-  if (run.catchUpMs === 0 || !isNetworkSteady || !applies('liveness-warnings', options.revision)) return;
+  if (run.catchUpMs === 0 || !isNetworkSteady) return;
   const isDue = faults.leaderWatch.hadCalmElection || (options.isLive !== true && config.seed % 2 === 1);
   if (!isDue || !progress.watch.hasRoles || progress.stall !== undefined) return;
   if (!hasWholeRoster(history) || faults.down.length > 0) return;

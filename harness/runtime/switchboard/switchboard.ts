@@ -11,7 +11,6 @@ import type { Json, JsonObject } from '../../base/json.ts';
 import type { Legs, NetworkLatency } from '../../contract/latency.ts';
 import { message } from '../../contract/messages/forSupervisor.ts';
 import type { Message as Sentence } from '../../contract/messages/message.ts';
-import { applies } from '../../contract/revisions.ts';
 import type { LinkRule } from '../../contract/runtime.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import type { LinkTraffic } from '../process/links/link.ts';
@@ -43,8 +42,6 @@ export interface SwitchboardParts {
   readonly latency: NetworkLatency | null;
   /** Set in the simulator: the network chosen by the seed. Timeouts then use virtual time. */
   readonly simulated?: NetworkConditions;
-  /** See contract/revisions.ts. Default: the newest. */
-  readonly revision?: number | undefined;
 }
 
 export interface SwitchboardReport {
@@ -107,7 +104,6 @@ export class Switchboard {
         if (what !== 'duplicated') this.journal?.note(what, envelope as Envelope);
       },
     );
-    this.network.revision = parts.revision;
     this.services = new Map(Object.entries(services).map(([name, make]) => [name, make(prng.fork(name))]));
   }
 
@@ -220,7 +216,6 @@ export class Switchboard {
       this.journal?.note('arrived', request);
       const response = service.respond(node, body);
       const { msg_id: id = null } = body;
-      if (id === null && !applies('unnumbered-requests', this.parts.revision)) return;
       this.between += 1;
       const line = lineFor(++this.lastId, name, node, { ...response, in_reply_to: id });
       const reply = this.envelope(name, node, line);

@@ -5,7 +5,6 @@ import { UsageError } from '../../contract/exit.ts';
 import { campaignOf, withDefaults, type CampaignOptions } from '../../campaign/campaign.ts';
 import { simProfiles } from '../../campaign/trials/profiles.ts';
 import { planTrial } from '../../campaign/trials/trialPlan.ts';
-import { withNewestUnlessSeeded } from '../../campaign/trials/profileName.ts';
 import { effectiveOptions } from '../../campaign/userOptions.ts';
 import { choose } from '../../text/choice.ts';
 
@@ -72,7 +71,7 @@ function casesOfBug(
 
 function caseOf(name: CaseName): BugCase | SkippedCase {
   try {
-    const options = withDefaults(withNewestUnlessSeeded(effectiveOptions(name)));
+    const options = withDefaults(effectiveOptions(name));
     planTrial(campaignOf(options), 0);
     return { ...name, options };
   } catch (error) {

@@ -5,7 +5,6 @@ import { transactionOptions } from '../../../workloads/transactions.ts';
 import { operationsProfile } from '../../client/profiles/operations.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
-import { applies } from '../../contract/revisions.ts';
 import type { Dialect } from './dialects.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { maelstromSurvives, type MaelstromDurability } from '../../contract/systemDescription.ts';
@@ -35,8 +34,6 @@ export function systemOf(
     summary: `a Maelstrom program for the workload ${name}`,
     nodesDefault: 5,
     options: templates.txn === undefined ? [] : options,
-    defaultsFor: (_workload, revision) =>
-      templates.txn === undefined || applies('short-lived-keys', revision) ? {} : { maxWritesPerKey: 40 },
     workloads: [workload],
     api: 'operations',
     routes: Object.values(templates).map(({ type }) => ({ method: 'POST', path: `/${type}` })),

@@ -5,7 +5,6 @@
 import type { Claim } from '../../contract/claim.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import type { ActionKind } from '../../contract/action.ts';
-import { applies } from '../../contract/revisions.ts';
 import { plainText } from '../../text/exactJson.ts';
 import { elementsIn } from '../../specs/set.ts';
 import { registerValueIn } from '../../specs/txn.ts';
@@ -109,20 +108,6 @@ function transaction(shape: Shape, valueIn?: typeof registerValueIn): MessageTem
           ])
         : undefined,
   };
-}
-
-/** The dialect in a revision of the simulator. */
-export function dialectIn(revision: number | undefined, newest: Dialect): Dialect {
-  const dialect: Dialect = applies('failed-lookups', revision) ? newest : { ...newest, hasMissingKeys: true };
-  const { txn } = dialect.templates;
-  if (txn === undefined || applies('matched-transactions', revision)) return dialect;
-  // Each step of a response got the requested key, whatever it had.
-  const parse = (result: Json | undefined, action: JsonObject): Json | undefined => {
-    const steps = txn.parse?.(result, action) as readonly (readonly Json[])[] | undefined;
-    const requested = action['txn'] as readonly (readonly Json[])[];
-    return steps?.map((step, at) => step.with(1, requested[at]?.[1] ?? step[1]!));
-  };
-  return { ...dialect, templates: { ...dialect.templates, txn: { ...txn, parse } } };
 }
 
 export const dialects: readonly Dialect[] = [

@@ -14,7 +14,6 @@ import { clientHopUs } from '../../simulator/personality.ts';
 import type { SimNetwork } from '../../simulator/network.ts';
 import { Switchboard } from '../../runtime/switchboard/switchboard.ts';
 import { firstNumber } from './asSystem.ts';
-import { dialectIn } from './dialects.ts';
 import { MaelstromNodes } from './maelstromNodes.ts';
 import { readyMs, type MaelstromOptions } from './start.ts';
 import { neighboursIn } from './topology.ts';
@@ -53,7 +52,6 @@ class StdioTransport implements GuestTransport {
       time: { scheduler, now: (act) => act?.() },
       latency: personality.network.travel ?? null,
       simulated: personality.network,
-      revision: personality.revision,
     });
     if (trace !== undefined)
       switchboard.keep({
@@ -71,7 +69,7 @@ class StdioTransport implements GuestTransport {
     this.network = switchboard.network;
     this.client = new MaelstromNodes(
       { order: order as SupervisorClient['order'] },
-      dialectIn(personality.revision, dialect),
+      dialect,
       '',
       clientsPerNode,
     );

@@ -46,7 +46,7 @@ describe('a follower that never recovers from missing the very first write', fun
     const range = { seed: await firstSeedThatOpensWithCut(), seeds: 1, rate: undefined };
     const { failures } = await campaign(mistake, range);
     assert.equal(failures[0]?.kind, 'convergence');
-    assert.match(failures[0].repro, /@4/);
+    assert.match(failures[0].repro, /--profile \w+@\d/);
     const { valid, caveats } = await campaign({}, range);
     assert.equal(valid, true);
     assert.doesNotMatch(caveats.join(), /progress was not checked/);
@@ -75,7 +75,7 @@ describe('a store that claims to survive power loss', function () {
 
   it('loses power between a response and the sync that follows it, and again in a replay', async () => {
     const rules = JSON.stringify({ ...saving('append-replies-first'), nodes: 1 });
-    const flags = '--profile partition@3 --seed 3 --seeds 1 --jobs 1 --no-shrink'.split(' ');
+    const flags = '--profile partition --seed 3 --seeds 1 --jobs 1 --no-shrink'.split(' ');
     const found = await runCommand(['sim', submission, '--rules', rules, ...flags, '--out', folder()], 100);
     assert.equal(found.code, 1, found.stdout + found.stderr);
     const latest = join(folder(), 'latest');

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { release } from '../../../harness/build/release.ts';
 import { simReproLine, withDefaults, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { openProgram } from '../../../harness/campaign/programCampaign.ts';
 import { simResultOf, summaryOf, type SimResult } from '../../../harness/campaign/result.ts';
@@ -49,7 +50,9 @@ describe('the seeds of a challenge', () => {
   it('name the profile of a later seed without a verdict, which alone would be measured', () => {
     const summary = { ...summaryOf([]), firstUnknown: { seed: 2, profile: 'slow', reason: 'a loop' } };
     const options = withDefaults({ maelstrom: 'a', challenge: '1', measuredSeed: 1 });
-    assert.match(simResultOf(summary, 1, options).unknownRepro!, /--seed 2 --profile slow@4$/);
+    assert.ok(
+      simResultOf(summary, 1, options).unknownRepro!.endsWith(`--seed 2 --profile slow@${release()}`),
+    );
   });
 });
 
@@ -112,7 +115,9 @@ describe('a Maelstrom program in virtual time', function () {
     const options = { maelstrom, challenge: '3c', seed: 1, seeds: 1, jobs: 1, store: true, out };
     const { traffic, failures } = await simulate(options);
     assert.equal(traffic?.challenge?.isSolved, false);
-    assert.match(failures[0]!.repro, /--challenge 3c --seeds 1 --seed 1 --profile maelstrom@4$/);
+    assert.ok(
+      failures[0]!.repro.endsWith(`--challenge 3c --seeds 1 --seed 1 --profile maelstrom@${release()}`),
+    );
     const replayed = await simulate({ replay: failures[0]!.folder!, store: false });
     assert.equal(replayed.replay?.outcome, 'present');
   });

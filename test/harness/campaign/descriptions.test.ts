@@ -123,13 +123,11 @@ describe('a test of Raft', function () {
     assert.deepEqual([hasSlowSyncs(['partition', 'pause']), hasSlowSyncs(['partition'])], [true, false]);
   });
 
-  it('demands no progress in a scenario from before such tests did', async () => {
+  it('demands progress in a scenario too', async () => {
     const options = withDefaults({ ...descriptions.test('none'), profile: 'rounds' });
     const { campaign } = await openProgram(options);
     const scenario = recordSeed(campaign, 1).scenarioOf([]);
     assert.deepEqual(schemaProblems('scenario', { version: 1, options, scenario }), []);
-    const earlier = { ...scenario, revision: 0 };
-    const reasons = [scenario, earlier].map((one) => whyNoProgress(planScenario(campaign, one).description));
-    assert.deepEqual(reasons, [undefined, 'undeclared']);
+    assert.equal(whyNoProgress(planScenario(campaign, scenario).description), undefined);
   });
 });

@@ -34,7 +34,7 @@ function seesDuplicate(protocol: 'udp' | 'tcp', lateMs: number, fields: object):
     { 'node.cjs': source, 'submission.json': JSON.stringify(manifest) },
     async (submission) => {
       const options = { seed: 10, seeds: 3, jobs: 1, timeLimit: 1, rate: 2, concurrency: 1, faults: 'none' };
-      const { seeds, failures } = await simulate({ ...options, submission, profile: 'partition@2' });
+      const { seeds, failures } = await simulate({ ...options, submission, profile: 'partition' });
       assert.equal(seeds, options.seeds);
       const crashes = failures.filter(({ kind }) => kind === 'crash');
       for (const { explanation } of crashes) assert.match(explanation, /a duplicate/);

@@ -10,6 +10,7 @@ import { simResultOf, summaryOf, type SimResult } from '../../../harness/campaig
 import { simulate } from '../../../harness/campaign/simulate.ts';
 import { planScenario, recordSeed } from '../../../harness/campaign/trials/scenario.ts';
 import { judgeTrial, runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
+import type { Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import { campaignSummary } from '../../../harness/cli/sim/summary.ts';
 import { faultEventsIn } from '../../../harness/contract/faultEvent.ts';
 import type { Sighting } from '../../../harness/contract/results.ts';
@@ -20,14 +21,24 @@ import { isHeld, leaderRemovals } from '../../../harness/faults/heldFault.ts';
 import { sumOf } from '../../../harness/results/evidence/ledger.ts';
 import { reproLine } from '../../../harness/results/repro.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
+import { withModel } from '../../nodes/withModel.ts';
 
 function waiting(seconds: number, flags: Partial<CampaignOptions> = {}): CampaignOptions {
   const set = ['failover=highest-log', `heartbeatTimeout=${1000 * seconds}`];
   return withDefaults({ model: 'leader-follower', set, nodes: 3, rate: 10, faults: 'partition', ...flags });
 }
 
-function resultOf(options: CampaignOptions, seeds = 2): SimResult {
+/** A system that aims its faults has only its leader taken away, and not each node. */
+function aimedAtLeader(options: CampaignOptions): Campaign {
   const campaign = campaignOf(options);
+  const fault = options.faults!;
+  const declaredFaults = [
+    { fault, params: fault === 'partition' ? { shape: 'isolate-leader' } : { target: 'leader' } },
+  ];
+  return withModel(campaign, { ...campaign.target.model, declaredFaults });
+}
+
+function resultOf(options: CampaignOptions, seeds = 2, campaign = campaignOf(options)): SimResult {
   const trials = Array.from({ length: seeds }, (_, seed) => runTrial(campaign, seed));
   return simResultOf(summaryOf(trials), 0, options);
 }
@@ -43,7 +54,7 @@ describe('failover', function () {
 
   for (const faults of ['partition', 'kill', 'pause', 'disk'])
     it(`is forced by a held ${faults}, which then ends, and which its scenario repeats`, () => {
-      const campaign = campaignOf(waiting(12, { profile: 'failover', faults, timeLimit: 2 }));
+      const campaign = aimedAtLeader(waiting(12, { profile: 'failover', faults, timeLimit: 2 }));
       const { plan, scenarioOf } = recordSeed(campaign, 1);
       const { history } = simulatePlan(plan);
       const end = faultEventsIn(history).find((event) => event.kind === 'failover');
@@ -68,7 +79,7 @@ describe('failover', function () {
   });
 
   it('is not tested by a held partition of links that the nodes bypass', () => {
-    const { plan } = recordSeed(campaignOf(waiting(300, { profile: 'failover' })), 1);
+    const { plan } = recordSeed(aimedAtLeader(waiting(300, { profile: 'failover' })), 1);
     const recorded = simulatePlan(plan);
     const sightingWith = (linkMessages: number): Sighting | undefined =>
       judgeTrial(plan, { ...recorded, observed: { ...recorded.observed!, linkMessages } }).ledger
@@ -84,14 +95,14 @@ describe('failover', function () {
   });
 
   it('holds no fault that has already caused one', () => {
-    const { plan } = recordSeed(campaignOf(waiting(0.3, { profile: 'failover' })), 1);
+    const { plan } = recordSeed(aimedAtLeader(waiting(0.3, { profile: 'failover', faults: 'pause' })), 1);
     assert.ok(simulatePlan(plan).history.every(({ f }) => f !== 'failover'));
   });
 
   it('is counted in the summary of a pass', () => {
     const result = resultOf(waiting(12, { profile: 'failover' }));
     assert.equal(result.valid, true);
-    assert.match(campaignSummary(result), /leader changes: 2\n/);
+    assert.match(campaignSummary(result), /leader changes: 4; each node was taken away/);
   });
 
   const untested = [
@@ -103,7 +114,7 @@ describe('failover', function () {
   ] as const;
   for (const [why, options, seeds] of untested)
     it(`is called untested by a pass: ${why}`, () => {
-      const result = resultOf(options, seeds);
+      const result = resultOf(options, seeds, why === 'kept' ? aimedAtLeader(options) : undefined);
       assert.deepEqual([result.valid, result.failover], [true, { leaderChanges: 0, untested: why }]);
       const hasRemedy = why !== 'kept' && why !== 'fixed-leader';
       const remedy = /not tested: a change of leader\. To test that: --profile failover/;

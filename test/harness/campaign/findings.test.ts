@@ -12,7 +12,7 @@ import { english } from '../../english.ts';
 const campaign = {
   model: 'crdt',
   bug: 'merge-adds',
-  profile: 'partition@1',
+  profile: 'partition',
   nodes: 3,
   timeLimit: 1,
   seed: 1,

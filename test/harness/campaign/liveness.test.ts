@@ -30,7 +30,7 @@ describe('a Raft that serves', () => {
     const manifest = { name: 'raft', model: 'raft', nodes: 3, run, state: '/state' };
     writeFileSync(join(folder(), 'node.mjs'), source);
     writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
-    const quick = { seed: 1, jobs: 1, profile: 'partition@4', timeLimit: 2, rate: 20, store: false };
+    const quick = { seed: 1, jobs: 1, profile: 'partition', timeLimit: 2, rate: 20, store: false };
     return simulate({ submission: folder(), ...quick, ...options });
   }
 

@@ -33,12 +33,7 @@ describe('the directed tests that open a campaign', function () {
   });
 
   it('are left out of one seed, of chosen operations or faults, and of an assignment', async () => {
-    const narrowed = [
-      { profile: 'rounds@4' },
-      { faults: 'kill' },
-      { workload: 'register' },
-      { timeLimit: 2 },
-    ];
+    const narrowed = [{ profile: 'rounds' }, { faults: 'kill' }, { workload: 'register' }, { timeLimit: 2 }];
     for (const flags of narrowed) assert.equal((await opening(100, flags)).bySeed.size, 0);
     assert.equal((await opening(1)).bySeed.size, 0);
     assert.equal((await opening(100, {}, { random: { faults: ['partition'] } })).bySeed.size, 0);

@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../e2e/folder.ts';
 import { editedRaft, sim } from './editedRaft.ts';
 
 const twoAreEnough: [string, string] = ['2 * count > places.length', 'count >= 2'];
-const rounds = '--profile rounds@4 --jobs 1 --no-store';
+const rounds = '--profile rounds --jobs 1 --no-store';
 
 describe("the sizes of a program's campaign", function () {
   const folder = temporaryFolder();
@@ -32,15 +32,14 @@ describe("the sizes of a program's campaign", function () {
     assert.deepEqual(await otherSizes({ random: { faults: ['partition'] } }), []);
   });
 
-  it('stay the same without elections, and in earlier revisions', async () => {
+  it('stay the same without elections', async () => {
     assert.deepEqual(await otherSizes({ model: 'quorum', state: undefined }), []);
-    assert.deepEqual(await otherSizes({}, { profile: 'rounds@3' }), []);
   });
 
   it('show a majority that is only right for three, and say how to state that size', async () => {
     const program = editedRaft(folder(), twoAreEnough);
     const found = await sim(
-      `${program} --profile rounds@4 --jobs 1 --seed 1 --seeds 10 --fail-fast --no-shrink --out ${folder()}`,
+      `${program} --profile rounds --jobs 1 --seed 1 --seeds 10 --fail-fast --no-shrink --out ${folder()}`,
     );
     const [failure] = found.failures;
     assert.equal(found.code, 1);

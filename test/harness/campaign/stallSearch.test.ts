@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { release } from '../../../harness/build/release.ts';
 import { campaignOf, withDefaults } from '../../../harness/campaign/campaign.ts';
 import { FailureLimit } from '../../../harness/campaign/failureLimit.ts';
 import { simResultOf, summaryOf } from '../../../harness/campaign/result.ts';
@@ -76,7 +77,14 @@ describe('the search for stalls', () => {
     const alone = [first, await runSeed(subjectOf(), 3, ['no-write'])];
     const shardOf = (number: number, trial: Trial) => ({
       ...simResultOf(summaryOf([trial]), 1, options),
-      shard: { number, of: 2, release: '', flags: options, seeds: { first: 2, count: 2 }, trials: [trial] },
+      shard: {
+        number,
+        of: 2,
+        release: release(),
+        flags: options,
+        seeds: { first: 2, count: 2 },
+        trials: [trial],
+      },
     });
     const shards = [shardOf(2, await runSeed(subjectOf(), 3, [])), shardOf(1, first)];
     const { valid: _, firstUnknown: __, ...printed } = shards[0]!;

@@ -105,17 +105,6 @@ describe('every node gets every kind of operation', () => {
     );
   });
 
-  it('unlike in revision 2', () => {
-    const omissions = roaming
-      .filter(({ workload }) => workload === set)
-      .flatMap((setup) => omissionsIn(setup, playPhases({ ...setup, revision: 2 })));
-    for (const phase of ['calm', 'cut off', 'restarted'])
-      assert(
-        omissions.some((one) => one.includes(`${phase}: no add`)),
-        phase,
-      );
-  });
-
   it('while each session stays at one node', () => {
     // The workload `leader` names the node of each operation, whatever the sessions.
     const setups = setupsOf('one-node', 5).filter(
@@ -153,16 +142,16 @@ describe('asking every node', () => {
     return events.filter(({ type }) => type === 'ok').length;
   }
 
-  for (const [system, changes] of [
-    ['whose followers refuse', { leader: nodeId(1) }],
-    ['with 24 followers that refuse', { leader: nodeId(1), nodes: 25 }],
-    ['whose node hangs while it is cut off', { hangs: true }],
-    ['with one client, whose node hangs while it is cut off', { hangs: true, clients: 1 }],
+  // The numbers are the successes of clients that choose their nodes freely.
+  for (const [system, changes, free] of [
+    ['whose followers refuse', { leader: nodeId(1) }, 1221],
+    ['with 24 followers that refuse', { leader: nodeId(1), nodes: 25 }, 695],
+    ['whose node hangs while it is cut off', { hangs: true }, 1362],
+    ['with one client, whose node hangs while it is cut off', { hangs: true, clients: 1 }, 1347],
   ] as const)
     it(`costs few successes in a system ${system}`, () => {
-      const setup = { ...usual, ...changes };
-      const [before, after] = [successes({ ...setup, revision: 2 }), successes(setup)];
-      assert(after >= 0.85 * before, `${after} instead of ${before}`);
+      const count = successes({ ...usual, ...changes });
+      assert(count >= 0.85 * free, `${count} instead of ${free}`);
     });
 
   it('ends no session in calm times if every node has its clients', () => {

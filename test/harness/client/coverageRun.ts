@@ -25,7 +25,6 @@ export interface Setup {
   readonly phaseOperations: number;
   readonly sessions?: Sessions;
   readonly profile?: ApiProfile;
-  readonly revision?: number;
   /** The only node that serves. The others refuse without naming it. */
   readonly leader?: NodeId;
   /** The victim does not respond while it is cut off. By default it refuses. */
@@ -50,7 +49,7 @@ const gapMs = 50;
 const responseMs = 10;
 
 export function playPhases(setup: Setup): Phases {
-  const { workload, nodes, clients, victim, sessions = 'roaming', profile = everyAction, revision } = setup;
+  const { workload, nodes, clients, victim, sessions = 'roaming', profile = everyAction } = setup;
   const phaseMs = setup.phaseOperations * gapMs;
   const fault = (id: number, name: string, atMs: number, durationMs: number): ScheduleEntry => ({
     ...{ id, fault: name, atMs, durationMs, seed: name },
@@ -65,7 +64,7 @@ export function playPhases(setup: Setup): Phases {
     described({
       config: { ...defaultConfig, ...timing, workload: workload.name, nodes, concurrency: clients },
       model: { deduplicates: false, leaderless: true, claim },
-      ...{ workload, profile, revision },
+      ...{ workload, profile },
       timings: { leaderPollMs: endMs },
     }),
   );

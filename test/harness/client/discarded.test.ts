@@ -79,20 +79,19 @@ describe('a successful response', () => {
     }
   });
 
-  it('rejects a read if the profile or a flag about the leader says so, except under an earlier revision', () => {
+  it('rejects a read if the profile or a flag about the leader says so', () => {
     const answers = { fail: { standby: true } };
     const operations = { read: { method: 'GET', path: '/{key}', result: 'value', answers } } as const;
-    const errorOf = (body: Json, revision: number) => {
-      const attempt = attemptOutcome({ ...profile, operations, revision }, read, answer(body));
+    const errorOf = (body: Json) => {
+      const attempt = attemptOutcome({ ...profile, operations }, read, answer(body));
       return attempt.kind === 'ok' ? undefined : attempt.error;
     };
     for (const body of [{ standby: true }, { wrongLeader: true }, { not_primary: true }]) {
-      assert.equal(errorOf(body, 2), `200 rejected with ${JSON.stringify(body)}`);
-      assert.equal(errorOf(body, 1), `200 with ${JSON.stringify(body)}`);
+      assert.equal(errorOf(body), `200 rejected with ${JSON.stringify(body)}`);
     }
     // These may also be how a replica says that it lacks the key.
     for (const body of [{ failed: true }, { success: false, leader: 'n1' }])
-      assert.equal(errorOf(body, 2), `200 with ${JSON.stringify(body)}`);
+      assert.equal(errorOf(body), `200 with ${JSON.stringify(body)}`);
   });
 
   it('is counted and quoted', () => {
@@ -106,10 +105,6 @@ describe('a successful response', () => {
   it('is quoted although its status is 202 or 203', () => {
     assert.equal(completionOf(write, answer({ queued: true }, 202)).error, '202 {"queued":true}');
     assert.equal(completionOf(read, answer({ value: 5 }, 203)).error, '203 {"value":5}');
-    assert.deepEqual(attemptOutcome({ ...profile, revision: 2 }, write, answer({ queued: true }, 202)), {
-      kind: 'unclear',
-      error: '202',
-    });
   });
 
   it('is not confused with an error or a rejection', () => {

@@ -1,5 +1,6 @@
 /** The faults that a search lays over its scripts, and its run for real processes. No program runs here. */
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { createPrng } from '../../../harness/base/prng.ts';
 import type { SearchFault, Statement } from '../../../harness/contract/statement.ts';
 import type { Step } from '../../../harness/directed/directedTest.ts';
@@ -50,17 +51,27 @@ describe('covering rows', () => {
   });
 });
 
+/** What `draw` gives without the repairs that end a small run. */
+function withoutRepairs<T>(draw: () => T): T {
+  for (const { prototype } of [RepairEpisode, ReadRepairEpisode]) mock.method(prototype, 'actions', () => []);
+  try {
+    return draw();
+  } finally {
+    mock.reset();
+  }
+}
+
 for (const unit of unitNames)
   describe(`the small runs of a grading of ${unit}`, () => {
     const rubric = loadRubric(unit);
     const statement = statementFor(rubric, rubric.items);
     const { first, count } = searchTrialsOf(rubric)[0]!.seeds!;
-    const runsOf = (revision?: number) =>
+    const runsOf = () =>
       Array.from({ length: count }, (_, at) =>
-        drawRun(statement, { nodes, proxy: unit === 'election' ? 4 : undefined }, first + at, revision),
+        drawRun(statement, { nodes, proxy: unit === 'election' ? 4 : undefined }, first + at),
       ).filter((run) => !run.some((action) => 'series' in action));
 
-    it('cut off each node from start-up on, but not in revision 2', () => {
+    it('cut off each node from start-up on', () => {
       const runs = runsOf().filter(beginsAtStartUp);
       assert(runs.length >= (unit === 'election' ? 7 : 13));
       const faults = runs
@@ -70,11 +81,10 @@ for (const unit of unitNames)
         (fault) => fault.nodes ?? [fault.from, fault.to].find((one) => one?.length === 1) ?? [],
       );
       assert(nodes.every((node) => victims.includes(node)));
-      assert(!runsOf(2).some(beginsAtStartUp));
     });
 
     it('change faults at messages to and from each node', () => {
-      const moments = changesIn(runsOf(3).flat()).flatMap(({ atMessage }) =>
+      const moments = changesIn(withoutRepairs(runsOf).flat()).flatMap(({ atMessage }) =>
         atMessage === undefined ? [] : [`${atMessage.node} ${atMessage.after.direction}`],
       );
       assert.equal(new Set(moments).size, 2 * nodes.length);
@@ -96,14 +106,12 @@ for (const unit of unitNames)
         assert.deepEqual(new Set(episodes.map(([, failing]) => failing!.send)), new Set(['write', 'read']));
       });
 
-    it('are those of revision 3, followed by a repair that faults strike', () => {
-      const earlier = runsOf(3);
+    it('end with a repair that faults strike', () => {
+      const bare = withoutRepairs(runsOf);
       for (const [at, run] of runsOf().entries()) {
-        assert.deepEqual(run.slice(0, earlier[at]!.length), earlier[at]);
-        assert.equal(
-          changesIn(run.slice(earlier[at]!.length)).filter(({ atMessage }) => atMessage).length,
-          6,
-        );
+        assert.deepEqual(run.slice(0, bare[at]!.length), bare[at]);
+        const repairs = changesIn(run.slice(bare[at]!.length));
+        assert.equal(repairs.filter(({ atMessage }) => atMessage).length, 6);
       }
     });
 

@@ -1,6 +1,5 @@
 /** The sizes of generated runs, and how large ones shrink. No program runs here. */
 import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
 import { createPrng } from '../../../harness/base/prng.ts';
 import type { Constraints } from '../../../harness/campaign/trials/reductions.ts';
 import type { Scenario } from '../../../harness/campaign/trials/scenario.ts';
@@ -90,16 +89,6 @@ for (const unit of unitNames)
   });
 
 describe('generated runs', () => {
-  it('of revision 2 stay the same for conditions without sizes', () => {
-    const runs = kinds.map(([data, proxy]) =>
-      range(20).map((seed) => drawRun({ ...common, data }, { nodes, proxy }, seed, 2)),
-    );
-    assert.equal(
-      createHash('sha256').update(JSON.stringify(runs)).digest('hex').slice(0, 16),
-      '34066f20dfac4ae9',
-    );
-  });
-
   it('keep to random sizes, read every key, and delay no backlog while deadlines run', () => {
     for (const turn of range(300)) {
       const prng = createPrng(turn);

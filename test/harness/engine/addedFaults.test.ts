@@ -79,11 +79,10 @@ describe('a claim to survive power loss', () => {
 });
 
 describe('a fault before the first write', () => {
-  it('opens some seeds, only from revision 3 on, and spares a fixed leader', async () => {
-    const opening = (await seedsOf({}, { profile: 'partition@3' })).filter(opens);
+  it('opens some seeds and spares a fixed leader', async () => {
+    const opening = (await seedsOf({}, { profile: 'partition' })).filter(opens);
     assert.ok(opening.length > 0 && opening.length < seeds.length / 2);
     for (const { config } of opening) assert.notDeepEqual(config.schedule.at(-1)!.params['nodes'], ['n1']);
-    assert.ok(!(await seedsOf({}, { profile: 'partition@2' })).some(opens));
   });
 
   it('is one of the faults that the user chose', async () => {
@@ -98,51 +97,26 @@ describe('a fault before the first write', () => {
 });
 
 describe('skewed clocks', () => {
-  const skews = async (model: string, options: object, flags = {}): Promise<boolean> =>
-    (await seedsOf({ model, options, api: {} }, { profile: 'partition@3', ...flags })).some(isSkewed);
-
   it('come in no profile unless the program claims to survive them', async () => {
     const hasClock = ({ config }: Plan): boolean => config.faults.includes('clock');
     for (const { name } of simProfiles) {
-      const plans = await seedsOf({ model: 'causal', options: {}, api: {} }, { profile: `${name}@4` });
+      const plans = await seedsOf({ model: 'causal', options: {}, api: {} }, { profile: name });
       assert.ok(!plans.some(hasClock), name);
     }
     const claimed = { model: 'eventual', options: {}, api: {}, survivesClockSkew: true };
-    assert.ok((await seedsOf(claimed, { profile: 'partition@4' })).some(isSkewed));
-    assert.ok(
-      (await seedsOf(claimed, { profile: 'swarm@4' })).some((one) => hasClock(one) && !isSkewed(one)),
-    );
+    assert.ok((await seedsOf(claimed, { profile: 'partition' })).some(isSkewed));
+    assert.ok((await seedsOf(claimed, { profile: 'swarm' })).some((one) => hasClock(one) && !isSkewed(one)));
   });
 
   it('must be survived once a flag has asked for them', async () => {
-    const plans = await seedsOf({}, { profile: 'partition@4', faults: 'clock,kill' });
+    const plans = await seedsOf({}, { profile: 'partition', faults: 'clock,kill' });
     assert.ok(plans.some(({ config }) => config.faults.includes('clock')));
     assert.ok(plans.every(claimsToSurviveAll));
   });
 
-  it('stay out of revision 3 for a quorum store that lists them without its timestamps', async () => {
-    const listed = { model: 'quorum', options: {}, api: {}, random: { faults: ['clock', 'partition'] } };
-    const plans = await seedsOf(listed, { profile: 'swarm@3' });
-    assert.ok(!plans.some(({ config }) => config.faults.includes('clock')));
-  });
-
-  it('stay out of revision 3 if the manifest denies the claim', async () => {
+  it('stay out if the manifest denies the claim', async () => {
     const denied = { model: 'causal', options: {}, api: {}, survivesClockSkew: false };
-    assert.ok(!(await seedsOf(denied, { profile: 'partition@3' })).some(isSkewed));
-  });
-
-  it('come in some seeds of revision 3 if the claim needs no clocks', async () => {
-    assert.ok(await skews('raft', {}));
-    assert.ok(await skews('quorum', { timestamps: 'logical' }));
-    assert.ok(await skews('eventual', { resolve: 'siblings' }));
-    assert.ok(await skews('crdt', {}));
-  });
-
-  it('spare leases and last-writer-wins in revision 3', async () => {
-    assert.ok(!(await skews('raft', { reads: 'lease' })));
-    assert.ok(!(await skews('quorum', {})));
-    assert.ok(!(await skews('eventual', {})));
-    assert.ok(!(await skews('crdt', {}, { workload: 'register' })));
+    assert.ok(!(await seedsOf(denied, { profile: 'partition' })).some(isSkewed));
   });
 
   it('come again with the repeat command of a real run only if the run had them', async () => {
@@ -155,8 +129,8 @@ describe('skewed clocks', () => {
     assert.doesNotMatch(reproLine(skewed, model), /--faults/);
   });
 
-  it('are not added to chosen faults, or under revision 2', async () => {
-    assert.ok(!(await skews('raft', {}, { faults: 'partition' })));
-    assert.ok(!(await skews('raft', {}, { profile: 'partition@2' })));
+  it('are not added to chosen faults', async () => {
+    const claimed = { model: 'eventual', options: {}, api: {}, survivesClockSkew: true };
+    assert.ok(!(await seedsOf(claimed, { profile: 'partition', faults: 'partition' })).some(isSkewed));
   });
 });

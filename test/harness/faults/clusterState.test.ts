@@ -154,7 +154,6 @@ describe('a hit on the leader', () => {
     const links = [n2, n3].map((from) => ({ from, to: n1, rule: { delayMs: 9 } }));
     assert.equal(hitsLeader({ links, resolved: {} }, three, n1), true);
     assert.equal(hitsLeader({ links, resolved: {} }, three, n3), false, 'it has a majority with n2');
-    assert.equal(hitsLeader({ links, resolved: {} }, three, n3, 3), true, 'as revision 3 recorded it');
   });
 
   it('includes a leader that is removed', () => {

@@ -185,13 +185,11 @@ describe('slow and flaky', () => {
     assert.deepEqual(effect.resolved, { target: 'leader', nodes: ['n2'], delayMs: 20, jitterMs: 10 });
   });
 
-  it('keep every parameter with lists in `from` and `to`, from revision 4 on', () => {
+  it('keep every parameter with lists in `from` and `to`', () => {
     const rates = { delayMs: 1, jitterMs: 300, bytesPerSecond: 500 };
     const params = { from: ['n1'], to: ['n2', 'n3'], ...rates };
-    const rulesIn = (revision: number) =>
-      effectOf('slow', params, { ...cluster(3), revision }).links?.map(({ rule }) => rule);
-    assert.deepEqual(rulesIn(4), Array(2).fill({ ...rates, isOvertaken: true }));
-    assert.deepEqual(rulesIn(3), Array(2).fill({ delayMs: 1, isOvertaken: true }));
+    const rules = effectOf('slow', params, cluster(3)).links?.map(({ rule }) => rule);
+    assert.deepEqual(rules, Array(2).fill({ ...rates, isOvertaken: true }));
   });
 
   it('only some slow links have limited bandwidth', () => {

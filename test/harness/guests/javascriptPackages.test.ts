@@ -22,7 +22,7 @@ describe('a simulated JavaScript store', () => {
     const submission = 'test/submissions/eventual-grpc';
     const { failures, passed } = await simulate({
       submission,
-      profile: 'rounds@2',
+      profile: 'rounds',
       seed: 20,
       seeds: 1,
       jobs: 1,

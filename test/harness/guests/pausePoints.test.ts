@@ -86,18 +86,18 @@ describe('a scenario with pauses of threads', function () {
   const campaignOf = async (profile: string) =>
     (await openProgram({ submission: 'test/submissions/quorum-node-forgets', set: [], profile })).campaign;
 
-  it('comes from most seeds of rounds, from revision 2 on', async () => {
+  it('comes from most seeds of rounds', async () => {
     const count = async (profile: string): Promise<number> => {
       const campaign = await campaignOf(profile);
       return seeds.filter((seed) => recordSeed(campaign, seed).plan.personality.threadPauses).length;
     };
-    const paused = await count('rounds@2');
+    const paused = await count('rounds');
     assert.ok(paused > seeds.length / 2 && paused < seeds.length);
-    assert.deepEqual([await count('rounds'), await count('swarm@2')], [0, 0]);
+    assert.equal(await count('swarm'), 0);
   });
 
   it('has them only if a thread paused', async () => {
-    const campaign = await campaignOf('rounds@2');
+    const campaign = await campaignOf('rounds');
     const { scenarioOf } = recordSeed(campaign, 1);
     const planned = (history: readonly Op[]) =>
       planScenario(campaign, scenarioOf(history)).personality.threadPauses;
@@ -111,7 +111,7 @@ describe('a scenario with pauses of threads', function () {
       const hasFailed = needed.every((name) => pauses.some(({ place }) => place === name));
       return Promise.resolve({ hasFailed, history: historyOf(pauses), steps: 1 });
     };
-    const scenario = { ...recordSeed(await campaignOf('rounds@2'), 1).scenarioOf([]), threadPauses: {} };
+    const scenario = { ...recordSeed(await campaignOf('rounds'), 1).scenarioOf([]), threadPauses: {} };
     const constraints = { sizes: [], entrances: () => [], isRoaming: false };
     const failing = { scenario, ...(await attempt(scenario)) };
     const small = await shrink(failing, constraints, attempt, { attempts: 10, steps: 10 });
@@ -128,7 +128,7 @@ describe('a scenario with pauses of threads', function () {
         return Promise.resolve({ hasFailed, history: historyOf(pauses), steps: 1 });
       };
       const scenario = {
-        ...recordSeed(await campaignOf('rounds@2'), 1).scenarioOf([]),
+        ...recordSeed(await campaignOf('rounds'), 1).scenarioOf([]),
         threadPauses: {},
         slowSyncs: { share: 1, longestMs: 500 },
       };

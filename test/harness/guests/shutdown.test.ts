@@ -49,8 +49,7 @@ function verdictIn(profile: string): Promise<unknown> {
 }
 
 describe('a stopped program', () => {
-  it('finishes its shutdown before it is restarted, from revision 4 on', async () => {
-    assert.equal(await verdictIn('swarm@3'), false);
-    assert.equal(await verdictIn('swarm@4'), true);
+  it('finishes its shutdown before it is restarted', async () => {
+    assert.equal(await verdictIn('swarm'), true);
   });
 });

@@ -7,7 +7,7 @@ import { Scheduler } from '../../../harness/simulator/scheduler.ts';
 const [node, peer] = [nodeId(1), nodeId(2)];
 
 /** A node that is always running, and has answered a heartbeat twice by 20 ms. */
-function follower(isSparing = true) {
+function follower() {
   const scheduler = new Scheduler();
   const state = { commit: 0 };
   const sampledMs: number[] = [];
@@ -19,7 +19,6 @@ function follower(isSparing = true) {
     request: { method: 'GET', path: '/state' },
     ask,
     isRoute: true,
-    isSparing,
   } as unknown as SamplerSetup);
   const exchange = (atMs: number, text = 'beat', reply = 'ok', to = peer): void => {
     scheduler.runUntil(atMs * 1000);
@@ -36,11 +35,10 @@ function follower(isSparing = true) {
 }
 
 describe('sampling the state of a program', () => {
-  it('leaves heartbeats to the regular samples, except in earlier revisions', () => {
-    const [sparing, earlier] = [follower(), follower(false)];
-    for (const one of [sparing, earlier]) for (const atMs of [30, 60, 210]) one.exchange(atMs);
-    assert.deepEqual(sparing.sampledMs, [100, 200]);
-    assert.deepEqual(earlier.sampledMs, [31, 61, 100, 200, 211]);
+  it('leaves heartbeats to the regular samples', () => {
+    const { exchange, sampledMs } = follower();
+    for (const atMs of [30, 60, 210]) exchange(atMs);
+    assert.deepEqual(sampledMs, [100, 200]);
   });
 
   it('follows a new message, a new reply, and a response to a client', () => {

@@ -4,10 +4,12 @@ import { referenceSubject, shrinkSeed } from '../../../harness/campaign/serve.ts
 import { planScenario } from '../../../harness/campaign/trials/scenario.ts';
 import { simulatePlan, trialOf } from '../../../harness/campaign/trials/trial.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
+import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { serviceOf } from '../../../harness/client/profile.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { operationsProfile } from '../../../harness/client/profiles/operations.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
+import type { Op } from '../../../harness/contract/event.ts';
 import type { Workload } from '../../../harness/generator/workload.ts';
 import type { RunnerOptions } from '../../../harness/run/runnerOptions.ts';
 import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
@@ -15,10 +17,14 @@ import { profileOf } from '../../../harness/targets/maelstrom/asSystem.ts';
 import { dialects } from '../../../harness/targets/maelstrom/dialects.ts';
 import { check, renderReport } from '../../../harness/index.ts';
 import { modelNamed } from '../../../nodes/index.ts';
+import { defaultOptions } from '../../../harness/contract/options.ts';
 import { releaseByAnother, transferToSelf } from '../../../workloads/edgeCases.ts';
 import { workloadNamed, workloads } from '../../../workloads/index.ts';
 import { timedCampaignOf } from '../../timedCampaign.ts';
+import { checkRun } from '../results/checkedRun.ts';
 import { alteredRun, type Alter, type AlteredRun, type Exchange } from './alteredRun.ts';
+import { defaultConfig } from './defaultConfig.ts';
+import { described } from './described.ts';
 
 type Invocation = Parameters<Workload['action']>[0];
 /** Makes a correct system look flawed: returns the operation that it gets instead, if any. */
@@ -176,11 +182,10 @@ describe('edge cases', () => {
     assert.deepEqual(kindsIn(runOf('raft', 'register', { alter, flaw })), ['cas-on-missing-key']);
   });
 
-  it('are not asked unless the claim, the checked level and the revision all have them', () => {
+  it('are not asked unless the claim, the checked level and the run all have them', () => {
     assert.ok(!wasAsked(runOf('eventual', 'register')));
     assert.ok(!wasAsked(runOf('eventual', 'register', { config: { guarantee: 'linearizable' } })));
     assert.ok(!wasAsked(runOf('raft', 'register', { config: { guarantee: 'monotonic-reads' } })));
-    assert.ok(!wasAsked(runOf('raft', 'register', { options: { revision: 2 } })));
     assert.ok(!wasAsked(runOf('raft', 'register', { options: { asksEdgeCases: false } })));
   });
 
@@ -214,33 +219,45 @@ describe('edge cases', () => {
     const empty = { kind: 'answer', status: 200, body: { value: [], elements: [] } } as const;
 
     /** Each read shows the set as it was `lagMs` before. */
-    function runWithLag(lagMs: number, revision: number, flaw: Flaw = () => false): AlteredRun {
+    function runWithLag(lagMs: number, flaw: Flaw = () => false): AlteredRun {
       const reads: Exchange[] = [];
       const alter: Alter = (exchange) => {
         if (!isEdge(exchange.request.path) || exchange.request.method !== 'GET') return undefined;
         reads.push(exchange);
-        // Before revision 4 a stale read in the setup only starts the case again.
-        if (revision < 4 && reads.length < 3) return undefined;
         return reads.findLast(({ nowMs }) => nowMs <= exchange.nowMs - lagMs)?.outcome ?? empty;
       };
       const workload = flawed(workloadNamed('set')!, flaw);
       const changes = { timeLimitSeconds: 1.5, rate: 30 };
-      return alteredRun(lagging, workload, changes, alter, { asksEdgeCases: true, revision });
+      return alteredRun(lagging, workload, changes, alter, { asksEdgeCases: true });
     }
 
     it('wait for each read', () => {
-      const { results, runner } = runWithLag(2000, 4);
+      const { results, runner } = runWithLag(2000);
       assert.deepEqual([results.valid, runner.caveats], [true, []]);
     });
 
     it('convict a read that stays wrong until the deadline', () => {
-      const run = runWithLag(100, 4, dropsRepeated('add'));
+      const run = runWithLag(100, dropsRepeated('add'));
       assert.deepEqual(kindsIn(run), ['added-again']);
       assert.match(run.results.reasons[0]!, /repeated for 10 s/);
     });
 
-    it('are undecided by a single stale read of revision 3', () => {
-      const { results } = runWithLag(2000, 3);
+    it('are undecided by a stored read that did not wait', () => {
+      const { history } = runWithLag(100, dropsRepeated('add'));
+      const stored = JSON.stringify(history, (name, value: Json) =>
+        name === 'waitedMs' ? undefined : value,
+      );
+      const results = checkRun(
+        described({
+          history: JSON.parse(stored) as Op[],
+          config: { ...defaultConfig, workload: 'set', nodes: 3 },
+          claim: lagging.claim(defaultOptions(crdt)),
+          workload: workloadNamed('set')!,
+          model: lagging,
+          faults: {},
+          budget: nodeBudget(2_000_000),
+        }),
+      );
       assert.equal(results.valid, 'unknown');
       assert.match(results.reasons.join(), /may only have been stale/);
     });

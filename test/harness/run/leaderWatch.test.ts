@@ -110,11 +110,6 @@ describe('the leader watch', () => {
     assert.equal(targets(after('=2 +1 +2 +1')), 'n2 n1 n2 n3');
   });
 
-  it('keeps the targets of older scenarios: the route taken literally, or else the first node', () => {
-    assert.equal(after('=2 -1 -2 +3 +3').literalTarget, 'n2');
-    assert.equal(after('=a:7 -1 -2 +3 +3').literalTarget, 'n1');
-  });
-
   it('trusts the highest term, and counts changes and elections', () => {
     const { leaders, cluster } = watch();
     assert.equal(leaders.poll(0), 200e6);

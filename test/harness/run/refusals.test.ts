@@ -13,7 +13,6 @@ import type { ApiOperation, ApiProfile, DeclaredRefusals } from '../../../harnes
 import { NotApplied, Refused, Rejected } from '../../../harness/contract/definiteErrors.ts';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
-import { EarlierReader } from '../../../harness/run/earlierRefusals.ts';
 import { RefusalProbes } from '../../../harness/run/refusalProbes.ts';
 import { adapterProfile } from '../../../harness/targets/submission/adapter.ts';
 import { dialects } from '../../../harness/targets/maelstrom/dialects.ts';
@@ -214,14 +213,6 @@ describe("a program's refusals", () => {
   it('include a 404 that no probe got, from a node that has the route', () => {
     const { read } = probed(plain);
     assert.deepEqual([read(missing), read(missing, cas, false)], ['absent', undefined]);
-  });
-
-  it('that are vague count in revision 3, until the first fault', () => {
-    const reader = new EarlierReader(foreign());
-    const { read } = probed(vaguely, foreign(), reader);
-    assert.deepEqual([read(vague), read(missing)], ['unmet', 'absent']);
-    reader.observe({ index: 0, timeNs: 0, process: 'nemesis', type: 'info', f: 'start-kill', value: {} });
-    assert.deepEqual([read(vague), read(missing)], [undefined, undefined]);
   });
 
   it('are marked as assumed, with the outcome that they would otherwise have', () => {

@@ -5,7 +5,6 @@ import { search, type Search } from '../../../harness/selfbench/firstFailure/sea
 import { bugTimeOf, geometricMeansOf, yieldsOf } from '../../../harness/selfbench/firstFailure/summary.ts';
 import { firstFailureLines } from '../../../harness/selfbench/firstFailure/table.ts';
 import { searchJobProgram } from '../../../harness/build/processes.ts';
-import { newestRevision } from '../../../harness/contract/revisions.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 import { simProfiles } from '../../../harness/campaign/trials/profiles.ts';
 
@@ -38,7 +37,7 @@ describe('bench:sim --first-failure', () => {
   it('measures each profile under which a bug can act', () => {
     const { cases, skipped } = casesOf({ model: 'crdt', bug: 'counter-not-durable', profile: 'all' });
     assert.equal(cases.length + skipped.length, simProfiles.length);
-    assert.ok(cases.some(({ options }) => options.profile === `crash@${newestRevision}`));
+    assert.ok(cases.some(({ options }) => options.profile === 'crash'));
     assert.ok(skipped.some(({ profile }) => profile === 'partition'));
   });
 

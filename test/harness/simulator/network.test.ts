@@ -122,20 +122,18 @@ describe('the simulated network', () => {
     assert(arrivalUs({ bytesPerSecond: 1000 }) >= 300_000);
   });
 
-  it('drains in order as soon as its bandwidth limit ends, from revision 4 on', () => {
-    const secondsOfArrivals = (revision: number): unknown[] => {
-      const { network, scheduler, arrived } = createNetwork({});
-      network.revision = revision;
-      network.setRule(n1, n2, { ...openLink, bytesPerSecond: 1 });
-      for (const number of [1, 2, 3]) network.send(n1, n2, number);
-      scheduler.runUntil(1_500_000);
-      network.setRule(n1, n2, openLink);
-      network.send(n1, n2, 4);
-      while (scheduler.step());
-      return arrived.map(({ message, atUs }) => `${String(message)} at ${(atUs / 1e6).toFixed(1)}`);
-    };
-    assert.deepEqual(secondsOfArrivals(4), ['1 at 1.0', '2 at 1.5', '3 at 1.5', '4 at 1.5']);
-    assert.deepEqual(secondsOfArrivals(3), ['1 at 1.0', '2 at 2.0', '3 at 3.0', '4 at 3.0']);
+  it('drains in order as soon as its bandwidth limit ends', () => {
+    const { network, scheduler, arrived } = createNetwork({});
+    network.setRule(n1, n2, { ...openLink, bytesPerSecond: 1 });
+    for (const number of [1, 2, 3]) network.send(n1, n2, number);
+    scheduler.runUntil(1_500_000);
+    network.setRule(n1, n2, openLink);
+    network.send(n1, n2, 4);
+    while (scheduler.step());
+    assert.deepEqual(
+      arrived.map(({ message, atUs }) => `${String(message)} at ${(atUs / 1e6).toFixed(1)}`),
+      ['1 at 1.0', '2 at 1.5', '3 at 1.5', '4 at 1.5'],
+    );
   });
 });
 

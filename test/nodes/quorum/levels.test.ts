@@ -81,7 +81,7 @@ describe('quorum: regions and levels', () => {
       );
   });
 
-  it('takes the regions from the network, except in a scenario from before it did', () => {
+  it('takes the regions from the network, also in a scenario', () => {
     const campaign = campaignOf({
       model: 'quorum',
       nodes: 3,
@@ -90,9 +90,7 @@ describe('quorum: regions and levels', () => {
       latency: 'wan:tokyo,seoul',
     });
     const scenario = recordSeed(campaign, 1).scenarioOf([]);
-    const { revision: _, ...earlier } = scenario;
     assert.equal(planScenario(campaign, scenario).config.options['regions'], 'tokyo,seoul,tokyo');
-    assert.equal(planScenario(campaign, earlier).config.options['regions'], undefined);
   });
 
   it('says what is wrong with the options', () => {

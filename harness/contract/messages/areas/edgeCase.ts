@@ -54,9 +54,9 @@ export const edgeCaseMessages = {
   }),
   'edge-case-read-early': entry<Texts<'rule'>>({
     en: ({ rule }) =>
-      `one read did not show that ${rule}, but it may only have been stale, which the claim allows. A run of the newest revision repeats that read`,
+      `one read did not show that ${rule}, but it may only have been stale, which the claim allows. A new run repeats that read`,
     es: ({ rule }) =>
-      `una lectura no mostró que ${rule}, pero quizá solo estaba desactualizada, lo que la garantía permite. Una ejecución de la revisión más reciente repite esa lectura`,
+      `una lectura no mostró que ${rule}, pero quizá solo estaba desactualizada, lo que la garantía permite. Una ejecución nueva repite esa lectura`,
   }),
   'edge-case-untested': entry<Texts<'rule'>>({
     en: ({ rule }) =>

@@ -209,11 +209,23 @@ export const simulatorMessages = {
     en: () => '--native applies only to a program that a command starts: omit it',
     es: () => '--native solo se aplica a un programa que se arranca con un comando: omítelo',
   }),
-  'unknown-revision': entry<{ given: string; newest: number }>({
-    en: ({ given, newest }) =>
-      `--profile ${given}: the revision after @ must be from 1 to ${newest}. A later one needs a newer Ordeal`,
-    es: ({ given, newest }) =>
-      `--profile ${given}: la revisión tras la @ debe estar entre 1 y ${newest}. Una posterior necesita un Ordeal más reciente`,
+  'seed-of-other-release': entry<{ given: string; running: string }>({
+    en: ({ given, running }) =>
+      `--profile ${given} does not name this release, ${running}, so the run may differ from the one that you saw. To keep a failure across releases, replay its folder with --replay`,
+    es: ({ given, running }) =>
+      `--profile ${given} no nombra esta versión, la ${running}, así que la ejecución puede diferir de la que viste. Para conservar un fallo entre versiones, repite su carpeta con --replay`,
+  }),
+  'scenario-of-other-release': entry<{ stored: string; running: string }>({
+    en: ({ stored, running }) =>
+      `Ordeal ${stored} stored this scenario, and its run differs in ${running}: the simulator or the program has changed`,
+    es: ({ stored, running }) =>
+      `Ordeal ${stored} guardó este escenario, y su ejecución es distinta en la versión ${running}: ha cambiado el simulador o el programa`,
+  }),
+  'scenario-of-unknown-release': entry({
+    en: () =>
+      'this scenario does not name the release that stored it, so its run may differ from the stored one',
+    es: () =>
+      'este escenario no indica qué versión lo guardó, así que su ejecución puede diferir de la guardada',
   }),
   'directed-needs-test': entry({
     en: () => 'the profile directed applies only to a directed test: add --test NAME',

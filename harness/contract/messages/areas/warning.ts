@@ -293,9 +293,9 @@ export const warningMessages = {
   }),
   'assumed-skew': entry({
     en: () =>
-      'this revision skews clocks, which the program does not claim to survive, so a failure may be no mistake. To leave skew out, set "survivesClockSkew": false in submission.json',
+      'this run skews clocks, which the program does not claim to survive, so a failure may be no mistake. A new campaign leaves skew out',
     es: () =>
-      'esta revisión desfasa los relojes, algo que el programa no afirma tolerar, así que un fallo puede no ser un error. Para omitir el desfase, pon "survivesClockSkew": false en submission.json',
+      'esta ejecución desfasa los relojes, algo que el programa no afirma tolerar, así que un fallo puede no ser un error. Una campaña nueva omite el desfase',
   }),
   'unclaimed-fault': entry<Texts<'model' | 'fault'>>({
     en: ({ model, fault }) => `with these options, ${model} does not claim to survive ${fault} faults`,

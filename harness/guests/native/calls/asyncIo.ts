@@ -89,7 +89,7 @@ function transfer(
   const result = unlessFull(caller, caller.tracee.perform(args, name));
   if (result === -errno.EBADF) fail(errno.EBADF);
   const isChanged = isWrite && noteChange(caller, file, result);
-  return isChanged ? [result, diskWorkOf(caller.kernel, file, has(flags, RWF.DSYNC | RWF.SYNC))] : [result];
+  return isChanged ? [result, diskWorkOf(file, has(flags, RWF.DSYNC | RWF.SYNC))] : [result];
 }
 
 /** Returns the condition for which `io_submit` blocks, if it does. */

@@ -192,11 +192,10 @@ function listInterfaces(caller: Caller, address: number): Outcome {
   return answer(caller, address, longs(entries.length * ifreq.bytes));
 }
 
-function close({ kernel, process, tracee }: Caller, fd: number): Outcome {
+function close({ process, tracee }: Caller, fd: number): Outcome {
   const file = process.descriptors.find(fd);
   // The dynamic linker closes a library once it has mapped it.
-  if (file instanceof DiskFile && isCppLibrary(file.location.path))
-    seedRandomDevice(tracee, fd, kernel.machine.revision);
+  if (file instanceof DiskFile && isCppLibrary(file.location.path)) seedRandomDevice(tracee, fd);
   return process.descriptors.close(fd) ? 'proceed' : -errno.EBADF;
 }
 

@@ -3,7 +3,6 @@
  * so in doubt a call counts as one, as in ../../../runtime/power/README.md.
  */
 import { message } from '../../../contract/messages/index.ts';
-import { applies } from '../../../contract/revisions.ts';
 import type { DurableFiles } from '../../durableFiles.ts';
 import { deletedFilesOf, filesBelow } from '../../fileLimits.ts';
 import { Unsupported } from '../../machine.ts';
@@ -131,10 +130,9 @@ function stallNs({ machine }: Kernel, isNew: boolean): number {
 }
 
 /** What a write to this file waits for, if anything. `syncs` tells whether the call itself asks for a sync. */
-export function diskWorkOf({ machine }: Kernel, file: DiskFile, syncs: boolean): DiskWork | undefined {
+export function diskWorkOf(file: DiskFile, syncs: boolean): DiskWork | undefined {
   if (syncs || file.isSynchronous) return 'sync';
-  if (!file.isDirect) return undefined;
-  return applies('unsynced-direct-writes', machine.revision) ? 'transfer' : 'sync';
+  return file.isDirect ? 'transfer' : undefined;
 }
 
 /** Undefined if the work makes nothing durable. Null stands for all files. The entries of a folder are durable already. */
@@ -196,7 +194,7 @@ function requireRoom({ kernel, process }: Caller, bytes: number): void {
 export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: Arguments = []): Outcome {
   const result = unlessFull(caller, caller.tracee.perform(args));
   if (!noteChange(caller, file, result)) return result;
-  const work = diskWorkOf(caller.kernel, file, syncs);
+  const work = diskWorkOf(file, syncs);
   return work === undefined ? result : awaitDisk(caller, file, work, result);
 }
 

@@ -103,7 +103,7 @@ function execute(caller: Caller, path: string, argv: number): Outcome {
   const result = tracee.perform([kernel.page.pass(executablePath(caller, path))]);
   if (result < 0) return result;
   prepareImage(tracee, kernel.randomBytes(16));
-  seedRandomDevice(tracee, 'executable', kernel.machine.revision);
+  seedRandomDevice(tracee, 'executable');
   const stillOpen = new Set(readdirSync(`/proc/${process.pid}/fd`).map(Number));
   for (const fd of process.descriptors.numbers()) if (!stillOpen.has(fd)) process.descriptors.close(fd);
   for (const [number, { handler }] of process.actions)

@@ -1,5 +1,4 @@
 /** Clocks and sleeps. A deadline on the wall clock is converted once, so a later jump of that clock does not move it. */
-import { applies } from '../../../contract/revisions.ts';
 import { encodeDuration, has, ints, longAt, longs, timespec, timeval } from '../bytes.ts';
 import { errno, fail, refuseCall } from '../errors.ts';
 import { interrupted, type Outcome, type Thread } from '../kernel/tasks.ts';
@@ -57,7 +56,7 @@ function sleep({ kernel, thread, memory }: Caller, untilNs: number, remainder: n
 
 /** C libraries either ask for the remainder, or call `clock_nanosleep`. */
 function isMonitorSleep({ kernel, thread, process }: Caller, untilNs: number, remainder: number): boolean {
-  if (!applies('idle-monitor', kernel.machine.revision) || thread.id === process.id) return false;
+  if (thread.id === process.id) return false;
   return (
     process.actions.has(monitor.signal) && remainder === 0 && untilNs === kernel.clock.nowNs + monitor.sleepNs
   );

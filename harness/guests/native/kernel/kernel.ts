@@ -1,5 +1,4 @@
 /** The state of one incarnation of a node, on which system calls act, and the beginning and end of its processes. */
-import { applies } from '../../../contract/revisions.ts';
 import type { Machine } from '../../machine.ts';
 import { has, ints, longAt } from '../bytes.ts';
 import type { FatalSignal } from '../crashes/crashOf.ts';
@@ -175,8 +174,7 @@ export class Kernel {
 
   /** A node ends with its first process. One that was asked to end may outlive its start script, and ends with its last. */
   private endsNode(process: Process): boolean {
-    if (!this.isTerminating || !applies('real-shutdowns', this.machine.revision))
-      return process === this.first;
+    if (!this.isTerminating) return process === this.first;
     return this.processes.every((other) => other === process || other.status !== undefined);
   }
 

@@ -5,7 +5,6 @@
  */
 import { closeSync, openSync, readlinkSync } from 'node:fs';
 import { orElse } from '../../../base/orElse.ts';
-import { applies } from '../../../contract/revisions.ts';
 import { ints } from '../bytes.ts';
 import { hostCall } from '../tracer.ts';
 import { callNumbers } from './callNumbers.ts';
@@ -35,8 +34,7 @@ export function isCppLibrary(path: string): boolean {
  * `file` has just been mapped: the executable, or the library with this descriptor. If it cannot be changed, its runs merely
  * do not repeat, which is detected.
  */
-export function seedRandomDevice(tracee: Tracee, file: 'executable' | number, revision?: number): void {
-  if (!applies('seeded-random-device', revision)) return;
+export function seedRandomDevice(tracee: Tracee, file: 'executable' | number): void {
   const link = `/proc/${tracee.pid}/${file === 'executable' ? 'exe' : `fd/${file}`}`;
   orElse(() => replaceIn(tracee, link), undefined);
 }

@@ -13,9 +13,9 @@ from .patching import replace, replace_existing
 LEAD_US_MAX = 100
 
 # Linux's CLOCK_REALTIME_COARSE, which `time` does not name, and CLOCK_TAI.
-OTHER_WALL_CLOCKS = 5, 11
+OTHER_WALL_CLOCKS = (5, 11) if sys.platform == "linux" else ()
+WALL_CLOCKS = {time.CLOCK_REALTIME, *OTHER_WALL_CLOCKS}
 
-wall_clocks = {time.CLOCK_REALTIME}
 _replaced: list[object] = []
 
 
@@ -48,7 +48,7 @@ def install() -> None:
         _replace_clock(name, monotonic_us)
 
     def read(clock: int) -> int:
-        return wall_us() if clock in wall_clocks else monotonic_us()
+        return wall_us() if clock in WALL_CLOCKS else monotonic_us()
 
     replace_existing(
         time, clock_gettime=lambda clock: read(clock) / 1e6, clock_gettime_ns=lambda clock: read(clock) * 1000

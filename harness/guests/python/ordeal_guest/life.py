@@ -9,7 +9,7 @@ import os
 import sys
 from typing import Any, NoReturn
 
-from . import clocks, failed_calls, files, host, kernel, names, preemption, program, randomness, retries
+from . import failed_calls, files, host, kernel, names, preemption, program, randomness
 from . import log_lines, signals, sites, statements, threads, tracebacks, uncaught, watchdog
 from .settings import LifeSettings
 
@@ -52,17 +52,9 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     randomness.start(settings["seed"])
     files.start(settings["folder"], file_settings)
     os.chdir(settings["subfolder"])
-    retries.are_slowed = settings["slowsRetries"]
-    if settings["hasAllWallClocks"] and sys.platform == "linux":
-        clocks.wall_clocks.update(clocks.OTHER_WALL_CLOCKS)
     if settings["hasFreeOutput"]:
         log_lines.make_free()
-    preemption.start(
-        settings["preempts"],
-        settings["splitsStatements"],
-        settings["loopCpuSeconds"],
-        settings["hastensLoops"],
-    )
+    preemption.start(settings["preempts"], settings["loopCpuSeconds"])
     if settings["tracesLines"]:
         sites.start(settings["hasMessagesOnStdout"])
         failed_calls.start()

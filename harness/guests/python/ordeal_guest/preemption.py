@@ -62,7 +62,6 @@ _places_mean = 0.0
 _places_left = 0
 _laps_left = LAPS_PER_CHECK
 _loop_cpu_seconds_max: float | None = None
-_hastens_loops = False
 # The CPU time of the loops that are in a nap.
 _napping_cpu_seconds = 0.0
 _is_observed = False
@@ -81,21 +80,16 @@ def _on_observed(is_observed: bool) -> None:
     _is_observed = is_observed
 
 
-def start(
-    preempts: bool, may_split_statements: bool, loop_cpu_seconds_max: float | None, hastens_loops: bool
-) -> None:
+def start(preempts: bool, loop_cpu_seconds_max: float | None) -> None:
     """At the start of a life. `kernel.dice` has been seeded."""
-    global _hastens_loops, _laps_left, _loop_cpu_seconds_max, _places_mean, splits_statements
-    _hastens_loops = hastens_loops
+    global _laps_left, _loop_cpu_seconds_max, _places_mean, splits_statements
     _loop_cpu_seconds_max = loop_cpu_seconds_max
     _laps_left = LAPS_PER_CHECK
     vars(builtins)[_IS_ON] = preempts
-    splits_statements = preempts and may_split_statements
+    splits_statements = preempts
     if preempts:
-        _places_mean = kernel.dice.choice(STATEMENTS_PER_PREEMPTION)
-        if splits_statements:
-            _places_mean *= PLACES_PER_STATEMENT
-            expressions.start(_inner_tick)
+        _places_mean = kernel.dice.choice(STATEMENTS_PER_PREEMPTION) * PLACES_PER_STATEMENT
+        expressions.start(_inner_tick)
         _refuel()
 
 
@@ -208,7 +202,7 @@ def _lap() -> None:
     if stretch.idle_laps >= IDLE_LAPS_MIN:
         stretch.computing_since = None
         kernel.nap()
-    elif stretch.laps % LAPS_PER_NAP == 0 or (_hastens_loops and stretch.laps in HASTENED_LAPS):
+    elif stretch.laps % LAPS_PER_NAP == 0 or stretch.laps in HASTENED_LAPS:
         _nap_while_computing(stretch)
     stretch.turn = kernel.current.turn
 

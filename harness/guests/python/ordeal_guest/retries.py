@@ -7,8 +7,6 @@ FREE_ATTEMPTS = 200
 PAUSE_US = 5000
 DELAY_SECONDS = 0.01
 
-# False in earlier scenarios.
-are_slowed = True
 # By destination: the failures in a row, and the time of the last one.
 _streaks: dict[str, tuple[int, int]] = {}
 
@@ -17,6 +15,6 @@ def on_failure(destination: str) -> None:
     """Waits if the program retries without a pause."""
     earlier, end_us = _streaks.get(destination, (0, 0))
     attempts = earlier + 1 if kernel.now_us < end_us + PAUSE_US else 1
-    if are_slowed and attempts > FREE_ATTEMPTS:
+    if attempts > FREE_ATTEMPTS:
         kernel.sleep(DELAY_SECONDS)
     _streaks[destination] = attempts, kernel.now_us

@@ -30,10 +30,6 @@ class LifeSettings(TypedDict):
     pid: int
     hostname: str
     preempts: bool
-    splitsStatements: bool
-    slowsRetries: bool
-    hastensLoops: bool
-    hasAllWallClocks: bool
     hasFreeOutput: bool
     tracesLines: bool
     isDebugged: bool

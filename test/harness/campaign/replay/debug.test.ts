@@ -155,7 +155,7 @@ describe('sim --debug', () => {
       const result = await finish(start(storeProgram(forgetful)), commands.flat());
       assertInOrder(result, [
         /-> await asyncio.sleep\(0.05\)\n\(Pdb n1 0\.00\d+ s\) n/,
-        /^\n.*\n-> values\[key\] = value\n\(Pdb n1 0\.05/,
+        /^\n.*\n-> values\[key\] = value\n\(Pdb n1 0\.0[56]/,
         /\* 1 MainThread: node.py:14 in store/,
         /node.py:35 in do_POST/,
         /node.py:20 in tick/,

@@ -8,16 +8,17 @@ import {
 } from '../../../../harness/campaign/campaign.ts';
 import { planScenario, recordSeed } from '../../../../harness/campaign/trials/scenario.ts';
 import { simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
-import { planTrial, type Campaign } from '../../../../harness/campaign/trials/trialPlan.ts';
+import { planTrial, type Campaign, type TrialPlan } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { fieldsOf } from '../../../../harness/base/json.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
 import { roundEvents } from '../../../../harness/contract/round.ts';
 import type { System } from '../../../../harness/contract/system.ts';
 import { maelstromTarget } from '../../../../harness/targets/maelstrom/target.ts';
+import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 
 function raft(options: Partial<CampaignOptions>): Campaign {
-  return campaignOf(withDefaults({ model: 'raft', profile: 'partition@3', ...options }));
+  return campaignOf(withDefaults({ model: 'raft', profile: 'partition', ...options }));
 }
 
 function configsOf(campaign: Campaign<System>, seeds = 30): readonly RunConfig[] {
@@ -29,11 +30,9 @@ function valuesOf(campaign: Campaign<System>, field: 'rate' | 'concurrency'): re
 }
 
 describe('the load of a campaign', () => {
-  it('varies between seeds, from revision 3 on', () => {
+  it('varies between seeds', () => {
     assert.deepEqual(valuesOf(raft({}), 'rate'), [23, 45, 180]);
     assert.deepEqual(valuesOf(raft({}), 'concurrency'), [3, 6, 12]);
-    assert.deepEqual(valuesOf(raft({ profile: 'partition@2' }), 'rate'), [45]);
-    assert.deepEqual(valuesOf(raft({ profile: 'partition@2' }), 'concurrency'), [6]);
   });
 
   it('keeps what the user has set', () => {
@@ -56,7 +55,7 @@ describe('the load of a campaign', () => {
 
   it("is repeated by a seed's scenario, with the same visits to nodes", () => {
     for (const [seed, options] of [{}, { isSlow: true, workload: 'lock' } as const].entries()) {
-      const campaign = raft({ profile: 'crash@3', timeLimit: 2, ...options });
+      const campaign = raft({ profile: 'crash', timeLimit: 2, ...options });
       const { plan, scenarioOf } = recordSeed(campaign, seed);
       const { history } = simulatePlan(plan);
       const replayed = simulatePlan(planScenario(campaign, scenarioOf(history))).history;
@@ -69,8 +68,8 @@ describe('the load of a campaign', () => {
 
 describe('rounds', () => {
   /** The operations at other nodes than the one that was last seen to lead. */
-  function atFollowers(options: Partial<CampaignOptions>, seed: number) {
-    const { history } = simulatePlan(planTrial(raft({ nodes: 3, ...options }), seed));
+  function atFollowers(plan: TrialPlan<NodeModel>) {
+    const { history } = simulatePlan(plan);
     const leaders = history.filter(({ f }) => f === roundEvents.leader);
     const lastRound = history.findLast(({ f }) => f === roundEvents.start)!;
     return operationsOf(history).filter(({ invocation: { index, node } }) => {
@@ -79,27 +78,35 @@ describe('rounds', () => {
     });
   }
 
-  function servedReads(profile: string): number {
-    const operations = [1, 2].flatMap((seed) => atFollowers({ profile, set: ['reads=follower'] }, seed));
-    return operations.filter(({ completion }) => completion?.f === 'read' && completion.type === 'ok').length;
+  /** The same rounds without their requests to followers. Such a run still asks a deposed leader. */
+  const unasked = (plan: TrialPlan<NodeModel>): TrialPlan<NodeModel> => {
+    const rounds = plan.script!.rounds.map(({ followerReads: _, followerWrites: __, ...round }) => round);
+    return { ...plan, script: { ...plan.script!, rounds } };
+  };
+
+  function planOf(options: Partial<CampaignOptions>, seed: number): TrialPlan<NodeModel> {
+    return planTrial(raft({ profile: 'rounds', nodes: 3, ...options }), seed);
   }
 
   it('read at followers that serve reads', () => {
-    // Revision 2 reads only at deposed leaders.
-    const [before, after] = [servedReads('rounds@2'), servedReads('rounds@3')];
-    assert(after >= 2 * before, `${after} reads instead of ${before}`);
+    const plans = [1, 2].map((seed) => planOf({ set: ['reads=follower'] }, seed));
+    const [before, after] = [plans.map(unasked), plans].map(
+      (some) =>
+        some
+          .flatMap(atFollowers)
+          .filter(({ completion }) => completion?.f === 'read' && completion.type === 'ok').length,
+    );
+    assert(after! >= 2 * before!, `${after} reads instead of ${before}`);
   });
 
   it('write at followers, and stop asking those that refuse', () => {
     const seeds = [1, 2, 3, 4].filter((seed) =>
-      planTrial(raft({ profile: 'rounds@3' }), seed).script?.rounds.some(
-        (round) => round.followerWrites === 1,
-      ),
+      planTrial(raft({ profile: 'rounds' }), seed).script?.rounds.some((round) => round.followerWrites === 1),
     );
-    const updates = (profile: string): number =>
-      atFollowers({ profile, timeLimit: 24 }, seeds[0]!).filter(({ invocation }) => invocation.f !== 'read')
-        .length;
-    const count = updates('rounds@3') - updates('rounds@2');
+    const plan = planOf({ timeLimit: 24 }, seeds[0]!);
+    const updates = (one: typeof plan): number =>
+      atFollowers(one).filter(({ invocation }) => invocation.f !== 'read').length;
+    const count = updates(plan) - updates(unasked(plan));
     assert(count >= 4 && count <= 12, `${count} more updates in 48 rounds`);
   });
 });

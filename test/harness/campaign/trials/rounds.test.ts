@@ -164,6 +164,5 @@ describe('rounds whose leader is never seen', () => {
     return Math.max(...waits);
   }
 
-  it('do not multiply the pace', () => assert(longestWait('rounds@2') <= 1));
-  it('still multiply it in revision 1', () => assert(longestWait('rounds') >= 4));
+  it('do not multiply the pace', () => assert(longestWait('rounds') <= 1));
 });

@@ -74,7 +74,7 @@ describe('shrinking', () => {
     });
     const { trial, scenario } = await record(
       subject,
-      await shrinkSeed(subject, 6, { attempts: 400, steps: Infinity }),
+      await shrinkSeed(subject, 2, { attempts: 400, steps: Infinity }),
     );
     assert.equal(trial.kind, 'linearizable');
     assert(scenario.schedule.length <= 1 && trial.operations <= 6, JSON.stringify(scenario));

@@ -12,7 +12,7 @@ const flags = { model: 'raft', set: [], timeLimit: 8, profile: 'messages' };
 describe('faults that messages trigger', () => {
   for (const [bug, seed, kind] of [
     ['stale-votes-counted', 6, 'election-safety'],
-    ['read-confirmed-by-old-acks', 51, 'linearizable'],
+    ['read-confirmed-by-old-acks', 84, 'linearizable'],
   ] as const)
     it(`reveal ${bug}, also in a stored scenario, and nothing without it`, () => {
       const campaign = campaignOf({ ...flags, bug });

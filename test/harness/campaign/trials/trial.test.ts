@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
+import { release } from '../../../../harness/build/release.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { simReproLine, type CampaignOptions } from '../../../../harness/campaign/campaign.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { isHeld } from '../../../../harness/faults/heldFault.ts';
-import { formatProfile } from '../../../../harness/campaign/trials/profileName.ts';
+import { withRelease } from '../../../../harness/campaign/trials/profileName.ts';
 import { timedProfiles } from '../../../../harness/campaign/trials/profiles.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
 import { Tally } from '../../../../harness/campaign/trials/tally.ts';
@@ -36,7 +37,7 @@ describe('a trial', () => {
 
   it('is unchanged when its repro line names the profile explicitly', () => {
     for (const seed of seeds) {
-      const profile = formatProfile(profileOf(campaign, seed).name, campaign.revision);
+      const profile = withRelease(profileOf(campaign, seed).name);
       const alone = runTrial(timedCampaignOf({ ...flags, profile }), seed);
       assert.equal(alone.hash, runTrial(campaign, seed).hash);
     }
@@ -164,7 +165,7 @@ describe('a repro line', () => {
   it('includes every option that was given, and no others', () => {
     assert.equal(
       simReproLine({ ...flags, timeLimit: 8 }, { seed: 12, profile: 'crash' }),
-      'npm run sim -- --model raft --seeds 1 --seed 12 --profile crash',
+      `npm run sim -- --model raft --seeds 1 --seed 12 --profile crash@${release()}`,
     );
     const line = simReproLine(
       { ...flags, nodes: 3, bug: 'ack-before-commit', set: ['reads=lease', 'checkQuorum=off'] },
@@ -172,7 +173,7 @@ describe('a repro line', () => {
     );
     assert.equal(
       line,
-      'npm run sim -- --model raft --seeds 1 --seed 1 --profile slow --nodes 3 --time-limit 3 --set reads=lease --set checkQuorum=off --bug ack-before-commit',
+      `npm run sim -- --model raft --seeds 1 --seed 1 --profile slow@${release()} --nodes 3 --time-limit 3 --set reads=lease --set checkQuorum=off --bug ack-before-commit`,
     );
   });
 });

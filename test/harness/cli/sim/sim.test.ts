@@ -63,7 +63,10 @@ describe('npm run sim', () => {
     assert.equal(code, exitCodes.invalid);
     const [failure] = json.failures;
     assert(failure);
-    assert.match(failure.repro, /^npm run sim -- --model raft --seeds 1 --seed \d+ --profile \w+@4 /);
+    assert.match(
+      failure.repro,
+      /^npm run sim -- --model raft --seeds 1 --seed \d+ --profile \w+@\d+\.\d+\.\d+ /,
+    );
     const words = failure.repro.slice('npm run '.length).split(' ');
     const again = await runCommand([...words.filter((word) => word !== '--'), '--json', '--no-store']);
     assert.equal(again.code, exitCodes.invalid);

@@ -1,5 +1,6 @@
 /** `sim --test`. */
 import assert from 'node:assert/strict';
+import { release } from '../../../../harness/build/release.ts';
 import { applicableTests } from '../../../../harness/engine/applicableTests.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { runCommand } from '../../../command.ts';
@@ -39,7 +40,9 @@ describe('directed tests in virtual time', () => {
     const failed = await sim(...program, '--test', 'forgets-after-kill', '--json');
     assert.equal(failed.code, 1, failed.stderr);
     const { hash, failures } = JSON.parse(failed.stdout) as Printed;
-    assert.match(failures[0]?.repro ?? '', /--test forgets-after-kill --seed 1 --profile directed@4$/);
+    assert.ok(
+      failures[0]?.repro.endsWith(`--test forgets-after-kill --seed 1 --profile directed@${release()}`),
+    );
     const replayed = await sim('--replay', failures[0]?.folder ?? '', '--json');
     assert.deepEqual([replayed.code, (JSON.parse(replayed.stdout) as Printed).hash], [1, hash]);
   });

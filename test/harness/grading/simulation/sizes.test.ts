@@ -20,7 +20,7 @@ describe("the sizes of a random item's seeds", () => {
 
   it('are named by a failure, and by the command of a rubric that keeps one', async () => {
     const submission = editedRaft(folder(), ['2 * count > places.length', 'count >= 2']);
-    const options = { submission, isolation: 'process', profile: 'rounds@4' } as const;
+    const options = { submission, isolation: 'process', profile: 'rounds' } as const;
     const worker = startWorker<SimTask, SimFinding>(await gradeJobProgram());
     const findingOf = async (task: SimTask): Promise<SimFinding> => {
       const response = await worker.request(task);

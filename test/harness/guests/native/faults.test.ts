@@ -20,7 +20,6 @@ const ignore = (): void => undefined;
 function printedWith(
   body: string,
   fault: (node: VirtualProcess, scheduler: Scheduler) => void,
-  revision?: number,
 ): Promise<readonly string[]> {
   return withMain(body, async ({ folder, command }) => {
     const [language, launch] = launchOf({ command, folder });
@@ -53,7 +52,6 @@ function printedWith(
         create,
         preempts: false,
         losesPower: true,
-        revision,
         prng: createPrng(at),
         simulation,
         transport,
@@ -93,7 +91,7 @@ describe('a Linux program under faults', () => {
     assert.deepEqual(await printedWith(body, (node) => node.stop()), ['flushed', '']);
   });
 
-  const stopIn = (revision?: number): Promise<readonly string[]> => {
+  it('has two seconds to stop even if its first process ends at once', async () => {
     const body = `
       if (fork() > 0) pause();
       setsid();
@@ -103,12 +101,7 @@ describe('a Linux program under faults', () => {
       sigprocmask(SIG_BLOCK, &set, 0);
       sigwaitinfo(&set, 0);
       for (int tenths = 3; ; tenths += 3) usleep(300000), dprintf(1, "%d ", tenths);`;
-    return printedWith(body, (node) => node.stop(), revision);
-  };
-
-  it('has two seconds to stop even if its first process ends at once, from revision 4 on', async () => {
-    assert.deepEqual(await stopIn(), ['3 6 9 12 15 18 ', '']);
-    assert.deepEqual(await stopIn(3), ['', '']);
+    assert.deepEqual(await printedWith(body, (node) => node.stop()), ['3 6 9 12 15 18 ', '']);
   });
 
   it('has stopped when its last process ends', async () => {
@@ -231,7 +224,7 @@ describe('a Linux program under faults', () => {
     ['kept', '0', 'write(fd, "x", 1); SUBMIT(.aio_lio_opcode = IOCB_CMD_FDSYNC); COLLECT();'],
   ] as const;
 
-  async function fateOf(flags: string, save: string, syncsDirectWrites = false): Promise<string | undefined> {
+  async function fateOf(flags: string, save: string): Promise<string | undefined> {
     const body = `${asyncIo}
       char byte = 0;
       if (read(open("/data/saved", O_RDONLY), &byte, 1) >= 0) return printf(byte ? "kept" : "lost");
@@ -243,7 +236,7 @@ describe('a Linux program under faults', () => {
       node.kill('cut');
       node.start(ignore);
     };
-    const [printed] = await printedWith(body, losePower, syncsDirectWrites ? 0 : undefined);
+    const [printed] = await printedWith(body, losePower);
     return printed;
   }
 
@@ -251,8 +244,4 @@ describe('a Linux program under faults', () => {
     it(`has ${fate} its data in a power loss after open(${flags}); ${save}`, async () => {
       assert.equal(await fateOf(flags, save), fate);
     });
-
-  it('keeps a direct write in a scenario that was stored when that counted as a sync', async () => {
-    assert.equal(await fateOf('O_DIRECT', 'write(fd, "x", 1);', true), 'kept');
-  });
 });

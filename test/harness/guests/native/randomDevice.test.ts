@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { needs } from '../../../programs.ts';
 import { simulated, type Program } from '../python/running.ts';
 import { missingFor, withBuilt } from './running.ts';
@@ -31,15 +30,5 @@ describe('std::random_device', function () {
       await assertSeeded({ ...program, command: ['./static'] });
       await assertSeeded({ ...program, command: ['sh', '-c', 'exec ./static'] });
     });
-  });
-
-  it('is left to the processor before revision 3', async function () {
-    needs(this, await missingFor('main.cpp'));
-    const hasInstruction = /\brdrand\b/.test(readFileSync('/proc/cpuinfo', 'utf8'));
-    needs(this, hasInstruction ? [] : ['RDRAND']);
-    const [one, again] = await withBuilt('main.cpp', source, (program) =>
-      simulated(program, [1, 1], { revision: 2 }),
-    );
-    assert.notEqual(again!.stdout, one!.stdout);
   });
 });

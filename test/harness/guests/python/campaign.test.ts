@@ -121,7 +121,7 @@ describe('sim with a Python program', function () {
 describe('rounds of a leaderless program', () => {
   it("keep their pace if its gossip looks like a leader's traffic", async function () {
     needs(this, missingPython());
-    const flags = ['--profile', 'rounds@2', '--seeds', '1', '--seed', '5', '--jobs', '1', '--no-store'];
+    const flags = ['--profile', 'rounds', '--seeds', '1', '--seed', '5', '--jobs', '1', '--no-store'];
     const { code, stdout } = await runCommand(['sim', 'test/submissions/shape-strings', ...flags]);
     assert.equal(code, 0, stdout);
   }).timeout(120_000);

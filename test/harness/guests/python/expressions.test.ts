@@ -112,8 +112,8 @@ describe('a Python thread inside a statement', function () {
     needs(this, missingPython());
   });
 
-  function race(seeds: readonly number[], revision: number): Promise<Outcome[]> {
-    return withFiles({ 'node.py': racing }, (folder) => simulated({ folder, command }, seeds, { revision }));
+  function race(seeds: readonly number[]): Promise<Outcome[]> {
+    return withFiles({ 'node.py': racing }, (folder) => simulated({ folder, command }, seeds));
   }
 
   function brokenIn(outcomes: readonly Outcome[]): readonly string[] {
@@ -123,16 +123,12 @@ describe('a Python thread inside a statement', function () {
   }
 
   it('is interrupted only where CPython can be, and the trace has the line', async () => {
-    const outcomes = await race([3, 6], 2);
+    const outcomes = await race([3, 6]);
     assert.deepEqual(brokenIn(outcomes), racy);
     const overlap = outcomes[0]!.interruptions.find(
       ({ meanwhile, places }) => meanwhile === 'same-assignment' && places.length > 1,
     );
     assert.deepEqual(overlap?.places[0], { file: 'node.py', line: 2, name: 'update0' });
-  });
-
-  it("is interrupted only in the program's functions under revision 1", async () => {
-    assert.deepEqual(brokenIn(await race([3], 1)), ['s.n += one()']);
   });
 
   it('has the results, frames and lines of a real one', () =>

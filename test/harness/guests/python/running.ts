@@ -7,7 +7,6 @@ import { createPrng } from '../../../../harness/base/prng.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import { inEnglish } from '../../../../harness/contract/messages/index.ts';
 import type { InternalFailure } from '../../../../harness/contract/results.ts';
-import { newestRevision } from '../../../../harness/contract/revisions.ts';
 import type { Interruption } from '../../../../harness/contract/source.ts';
 import { closeForkServers } from '../../../../harness/guests/python/language.ts';
 import { ProgramSimulator } from '../../../../harness/guests/simulateProgram.ts';
@@ -64,7 +63,7 @@ export function missingPython(...modules: readonly string[]): readonly string[] 
 export async function simulated(
   program: Program,
   seeds: readonly number[] = [1],
-  { hasFreeOutput = false, revision = newestRevision } = {},
+  { hasFreeOutput = false } = {},
 ): Promise<Outcome[]> {
   const { folder, command, stdin = '', env = {} } = program;
   const simulator = new ProgramSimulator({
@@ -77,7 +76,7 @@ export async function simulated(
   try {
     for (const seed of seeds) {
       const trace = new Trace();
-      const personality = { ...quietPersonality, preempts: seed % 3 === 0, hasFreeOutput, revision };
+      const personality = { ...quietPersonality, preempts: seed % 3 === 0, hasFreeOutput };
       const setup = { run: { on: () => [] }, personality, limitMs: 1000, trace };
       const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
       const {

@@ -1,7 +1,6 @@
 /** One table of ways to save a file, against every runtime. */
 import assert from 'node:assert/strict';
 import { delimiter, dirname, join } from 'node:path';
-import { readScenario } from '../../../../harness/campaign/stored/scenarioFile.ts';
 import { missingForPowerLoss } from '../../../../harness/runtime/power/unplug.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
 import { itFurther, itLong } from '../../../depth.ts';
@@ -112,19 +111,11 @@ describe('a way to save a file', function () {
     assert.doesNotMatch(stdout, /crashed with/);
   });
 
-  itLong(
-    'is torn on request, and again in a replay, but not in a scenario of an earlier release',
-    async () => {
-      const { stdout } = await run('javascript', 'overwrite-late', 3, '--faults', 'disk', '--torn-writes');
-      assert.match(stdout.replace(/\s+/g, ' '), torn);
-      assert.match(stdout, /--faults disk --torn-writes/);
-      const latest = join(folder(), 'latest');
-      assert.equal((await runCommand(['sim', '--replay', latest, '--exact', '--no-store'])).code, 1);
-
-      const stored = readScenario(latest);
-      const scenario = { ...stored.scenario, revision: -1 };
-      const earlier = written(folder(), 'scenario.json', JSON.stringify({ ...stored, scenario }));
-      assert.equal((await runCommand(['sim', '--replay', earlier, '--exact', '--no-store'])).code, 0);
-    },
-  );
+  itLong('is torn on request, and again in a replay', async () => {
+    const { stdout } = await run('javascript', 'overwrite-late', 3, '--faults', 'disk', '--torn-writes');
+    assert.match(stdout.replace(/\s+/g, ' '), torn);
+    assert.match(stdout, /--faults disk --torn-writes/);
+    const latest = join(folder(), 'latest');
+    assert.equal((await runCommand(['sim', '--replay', latest, '--exact', '--no-store'])).code, 1);
+  });
 });

@@ -13,11 +13,11 @@ import { TraceHash } from '../../../../harness/simulator/traceHash.ts';
 const ignored = { data() {}, end() {}, error() {} };
 
 /** n2 listens on port 80 of `host`, and n1 has connected to it. */
-function world(host: string, place: Partial<NodeAddress> = {}, hasLenientSockets = false) {
+function world(host: string, place: Partial<NodeAddress> = {}) {
   const scheduler = new Scheduler();
   const parts = {
     simulation: { scheduler, hash: new TraceHash() },
-    personality: { ...quietPersonality, revision: hasLenientSockets ? -2 : undefined },
+    personality: quietPersonality,
     prng: createPrng(1),
   };
   const target = { host: 'beta', address: '10.0.0.2', port: 80, ...place };
@@ -40,7 +40,7 @@ function world(host: string, place: Partial<NodeAddress> = {}, hasLenientSockets
   (listener as BoundSocket).receiveAt([host]);
   const client = one.connect({ host: target.address, port: 80 }, ignored);
   wait(1);
-  const caveats = () => network.rules!.caveats.map((one) => inEnglish(one)).join();
+  const caveats = () => network.rules.caveats.map((one) => inEnglish(one)).join();
   return { one, two, client, server, open, wait, caveats };
 }
 
@@ -96,12 +96,5 @@ describe('a simulated port', () => {
     const { one, two } = world('::');
     assert(two.isUnreachable({ host: '10.0.0.2', port: 7 }));
     assert(!one.isUnreachable({ host: '10.0.0.2', port: 7 }));
-  });
-
-  it('has none of these rules in a scenario that was stored without them', () => {
-    const { two, server } = world('127.0.0.1', {}, true);
-    assert(server);
-    assert(!two.isHeld(80));
-    assert(!two.isUnreachable({ host: '10.0.0.2', port: 7 }));
   });
 });

@@ -96,18 +96,17 @@ describe('a virtual stream', () => {
     assert.deepEqual(heard, { client: ['<ECONNRESET>'], server: ['request', '<ECONNRESET>'] });
   });
 
-  for (const run of [{ revision: 3 }, { test: 'late-write' }])
-    it(`delivers a held request whose sender gave up, with ${JSON.stringify(run)}`, () => {
-      const { connect, connections, heard, rule, settle } = world(1, {}, undefined, run);
-      rule(n1, n2, { mode: 'hold' });
-      const stream = connect();
-      settle();
-      stream.write(Buffer.from('late'));
-      stream.close();
-      rule(n1, n2, {});
-      settle();
-      assert.deepEqual([connections(), heard.server], [1, ['late', '<end>']]);
-    });
+  it('delivers a held request whose sender gave up, in a directed test', () => {
+    const { connect, connections, heard, rule, settle } = world(1, {}, undefined, { test: 'late-write' });
+    rule(n1, n2, { mode: 'hold' });
+    const stream = connect();
+    settle();
+    stream.write(Buffer.from('late'));
+    stream.close();
+    rule(n1, n2, {});
+    settle();
+    assert.deepEqual([connections(), heard.server], [1, ['late', '<end>']]);
+  });
 
   it('is reset while idle by a reset of its own direction only', () => {
     const { connect, heard, rule, settle } = world();

@@ -36,13 +36,12 @@ export function world(
   seed = 1,
   conditions: Partial<NetworkConditions> = {},
   trace: Trace = new Trace(),
-  run: { readonly revision?: number; readonly test?: string } = {},
+  run: { readonly test?: string } = {},
 ): World {
   const scheduler = new Scheduler();
   const latency = { minUs: 100, meanUs: 5000, tailRatio: 0 };
   const personality = {
     ...quietPersonality,
-    revision: run.revision,
     network: { ...quietPersonality.network, latency, ordered: false, ...conditions },
   };
   const parts = {

@@ -21,7 +21,7 @@ function seedOf(submission: string, options: Partial<CampaignOptions>) {
 }
 
 /** No timed fault gets in the way. */
-const onlyAbsences = { profile: 'failover@3', faultInterval: 1000, timeLimit: 1 };
+const onlyAbsences = { profile: 'failover', faultInterval: 1000, timeLimit: 1 };
 
 describe('taking each node away', function () {
   this.timeout(120_000);
@@ -66,13 +66,13 @@ describe('taking each node away', function () {
   });
 
   it('does not wait for writes that no client sends, or without a node that is needed', async () => {
-    const newest = { ...onlyAbsences, profile: 'failover@4' };
-    const needed = await seedOf(writePrimary(folder(), 'fixed', { random: { needs: ['n1'] } }), newest);
+    const needed = await seedOf(writePrimary(folder(), 'fixed', { random: { needs: ['n1'] } }), onlyAbsences);
     assert.deepEqual([needed.valid, needed.failover?.awaySeconds], [true, 3]);
     const oneWriter = writePrimary(folder(), 'fixed', { api: { ...api, writes: 'leader' } });
-    const [brief, whole] = [await seedOf(oneWriter, newest), await seedOf(oneWriter, onlyAbsences)];
+    const brief = await seedOf(oneWriter, onlyAbsences);
     assert.equal(brief.failover?.untested, 'one-writer');
-    assert.ok(whole.operations > 2 * brief.operations, `${whole.operations} and ${brief.operations}`);
+    // At ten operations a second, the whole wait would take 270 more.
+    assert.ok(brief.operations <= needed.operations + 100, `${brief.operations} and ${needed.operations}`);
   });
 
   it('is a stall if the manifest claims a takeover that does not come', async () => {
@@ -138,11 +138,10 @@ describe('replicas that only a proxy can read', function () {
     assert.deepEqual([valid, checked?.checks], [true, ['no-lost-writes']]);
   });
 
-  for (const revision of [1, 3])
-    it(`leave a run that checks only convergence unknown if they were not compared, in revision ${revision}`, async () => {
-      const options = { profile: `partition@${revision}`, timeLimit: 3, guarantee: 'convergence' };
-      const result = await seedOf(writeProxied(folder(), 'resends'), options);
-      assert.equal(result.valid, 'unknown');
-      assert.match(campaignSummary(result), /no two replicas were compared/);
-    });
+  it('leave a run that checks only convergence unknown if they were not compared', async () => {
+    const options = { profile: 'partition', timeLimit: 3, guarantee: 'convergence' };
+    const result = await seedOf(writeProxied(folder(), 'resends'), options);
+    assert.equal(result.valid, 'unknown');
+    assert.match(campaignSummary(result), /no two replicas were compared/);
+  });
 });

@@ -101,14 +101,6 @@ describe('the switchboard', () => {
     });
   });
 
-  it('did not respond to a request without an id in revision 2', async () => {
-    board = new Switchboard({ prng: createPrng(1), time, latency: null, revision: 2 });
-    attach(n1);
-    await initialize(n1);
-    board.receive(n1, '{"src":"n1","dest":"lin-tso","body":{"type":"ts"}}');
-    assert.equal(received[n1]?.length, 1);
-  });
-
   for (const [fields, code] of [
     [{}, 'message-without-src'],
     [{ src: '' }, 'message-without-src'],

@@ -66,15 +66,12 @@ describe("Maelstrom's log consumers", () => {
 });
 
 describe("a Maelstrom program's refusal", () => {
-  it('is quoted without a status, except in revision 3', () => {
+  it('is quoted without a status', () => {
     const dialect = dialects.find(({ name }) => name === 'lin-kv')!;
     const cas: Action = { kind: 'cas', key: 'k1', from: 1, to: 2 };
-    const quotations = [4, 3].map((revision) => {
-      const profile = { ...profileOf(dialect), revision };
-      const call = new MaelstromClients(dialect, 1).call(nodeId(0), toWire(profile, cas));
-      const outcome = call.finish({ body: { type: 'error', code: 22 } });
-      return outcome.kind === 'answer' && quotationOf(profile, cas, outcome);
-    });
-    assert.deepEqual(quotations, ['precondition-failed', '409 precondition-failed']);
+    const profile = profileOf(dialect);
+    const call = new MaelstromClients(dialect, 1).call(nodeId(0), toWire(profile, cas));
+    const outcome = call.finish({ body: { type: 'error', code: 22 } });
+    assert.equal(outcome.kind === 'answer' && quotationOf(profile, cas, outcome), 'precondition-failed');
   });
 });

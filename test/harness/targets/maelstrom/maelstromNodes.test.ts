@@ -5,22 +5,17 @@ import { toWire } from '../../../../harness/client/profile.ts';
 import type { Action } from '../../../../harness/contract/action.ts';
 import type { SupervisorClient } from '../../../../harness/runtime/process/supervisorClient.ts';
 import { profileOf } from '../../../../harness/targets/maelstrom/asSystem.ts';
-import { dialectIn, dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
+import { dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
 import { MaelstromNodes } from '../../../../harness/targets/maelstrom/maelstromNodes.ts';
 
 describe('the response of a Maelstrom node', () => {
   /** The outcome that a client derives from this response to this action. */
-  async function outcomeOf(
-    workload: string,
-    action: Action,
-    response: Json,
-    revision?: number,
-  ): Promise<AttemptOutcome> {
+  async function outcomeOf(workload: string, action: Action, response: Json): Promise<AttemptOutcome> {
     const dialect = dialects.find(({ name }) => name === workload);
     assert.ok(dialect);
     const reply = response === null || response === 'refused' ? response : { body: response };
     const supervisor = { order: () => Promise.resolve(reply) } as unknown as SupervisorClient;
-    const nodes = new MaelstromNodes(supervisor, dialectIn(revision, dialect), '');
+    const nodes = new MaelstromNodes(supervisor, dialect, '');
     const profile = profileOf(dialect);
     const outcome = await nodes.send({ host: 'n1', port: 0 }, toWire(profile, action), 1);
     return attemptOutcome(profile, action, outcome);
@@ -77,12 +72,11 @@ describe('the response of a Maelstrom node', () => {
     assert.deepEqual(requests, [{ type: 'cas', key: 3, from: 0, to: 1, msg_id: 1 }]);
   });
 
-  it('with error code 20 is a failure outside lin-kv, except in revision 2', async () => {
+  it('with error code 20 is a failure outside lin-kv', async () => {
     const missing = { type: 'error', code: 20 };
     const listing: Action = { kind: 'committed', key: 'k1' };
     assert.equal((await outcomeOf('kafka', listing, missing)).kind, 'noEffect');
     assert.equal((await outcomeOf('g-counter', { kind: 'count', key: 'k' }, missing)).kind, 'noEffect');
-    assert.deepEqual(await outcomeOf('kafka', listing, missing, 2), { kind: 'ok', result: null });
   });
 
   it('with error code 20 is read as a missing key', async () => {

@@ -8,7 +8,6 @@ import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import { planTest } from '../../../../harness/engine/planTest.ts';
 import { reproLine } from '../../../../harness/results/repro.ts';
 import { challenges } from '../../../../harness/targets/maelstrom/challenges.ts';
-import { optionsForWorkload } from '../../../../harness/targets/modelOptions.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { contextOf } from '../../generator/context.ts';
 
@@ -62,10 +61,9 @@ describe('the plan for a Maelstrom program', () => {
     assert.match(reproLine(config, model), /--bin true .*--rate 500 .*--faults partition,pause/);
   });
 
-  it('writes a key as often as Maelstrom does, except in revision 2', async () => {
-    const { model, config } = await planTest({ bin: 'true', workload: 'txn-list-append' });
+  it('writes a key as often as Maelstrom does', async () => {
+    const { config } = await planTest({ bin: 'true', workload: 'txn-list-append' });
     assert.equal(config.options['maxWritesPerKey'], 16);
-    assert.equal(optionsForWorkload(model, [], config.workload, 2)['maxWritesPerKey'], 40);
   });
 
   it('generates transactions according to its options', async () => {

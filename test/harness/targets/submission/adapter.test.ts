@@ -60,15 +60,14 @@ describe('a client adapter', () => {
     assert.deepEqual([timings?.attemptTimeoutMs, timings?.operationTimeoutMs], [4000, 12_000]);
   });
 
-  it('has its exception recorded as such, except under an earlier revision', () => {
+  it('has its exception recorded as such', () => {
     const profile = adapterProfile({ operations: {} }, crdtProfile);
-    const outcomes = [profile, { ...profile, revision: 1 }].map((each) =>
-      attemptOutcome(each, { kind: 'count', key: 'k' }, { kind: 'broken', why: 'x is not defined' }),
+    const outcome = attemptOutcome(
+      profile,
+      { kind: 'count', key: 'k' },
+      { kind: 'broken', why: 'x is not defined' },
     );
-    assert.deepEqual(outcomes, [
-      { kind: 'unclear', error: 'client error: x is not defined' },
-      { kind: 'unclear', error: 'connection broken: x is not defined' },
-    ]);
+    assert.deepEqual(outcome, { kind: 'unclear', error: 'client error: x is not defined' });
   });
 
   it('has all its errors listed', () => {

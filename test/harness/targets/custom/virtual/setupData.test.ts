@@ -1,6 +1,5 @@
 /** As in a real run, a power loss spares what a test's nodes wrote before the cluster was ready. */
 import assert from 'node:assert/strict';
-import { readScenario } from '../../../../../harness/campaign/stored/scenarioFile.ts';
 import { simulate } from '../../../../../harness/campaign/simulate.ts';
 import { itLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
@@ -63,15 +62,9 @@ describe('a power loss in a simulated test', function () {
       assert.match((await failureOf(program)).message, /n1 exited with code 13/);
     });
 
-  it('spares the setup of node too, except in a scenario of an earlier release', async () => {
+  it('spares the setup of node too, also in a replay', async () => {
     assert.match((await failureOf('node')).message, /n1 exited with code 13/);
-    const stored = readScenario(`${folder()}/latest`);
-    const { revision: _, ...earlier } = stored.scenario;
-    const replayed = async (scenario: object): Promise<string> => {
-      const replay = written(folder(), 'scenario.json', JSON.stringify({ ...stored, scenario }));
-      return (await simulate({ replay, store: false })).failures[0]!.explanation;
-    };
-    assert.match(await replayed(stored.scenario), /code 13/);
-    assert.match(await replayed(earlier), /code 10/);
+    const { failures } = await simulate({ replay: `${folder()}/latest`, store: false });
+    assert.match(failures[0]!.explanation, /code 13/);
   });
 });

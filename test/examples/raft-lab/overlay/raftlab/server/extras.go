@@ -6,7 +6,7 @@ import "sync/atomic"
 // the same one, which hides a comparison with the wrong index.
 var snapshotIntervals = [...]int{3, courseSnapshotInterval, 7, 2, 11}
 
-// extras are what the server lacks under the simulator's first revision.
+// extras are what the server does beyond the course's tester.
 type extras struct {
 	snapshotInterval int
 	counter          *voteCounter

@@ -50,9 +50,7 @@ func (s *server) state() object {
 		"applied": s.store.recent(),
 		"votes":   s.votes.latest(),
 	}
-	if s.extras != nil {
-		state["led"], state["restored"] = s.extras.counter.led(), s.extras.restored.Load()
-	}
+	state["led"], state["restored"] = s.extras.counter.led(), s.extras.restored.Load()
 	return state
 }
 

@@ -17,7 +17,6 @@ import (
 	"strings"
 	"time"
 
-	"raftlab/simulator"
 	"raftlab/storage"
 	"raftlab/transport"
 )
@@ -63,8 +62,7 @@ type server struct {
 	votes *voteWatcher
 	// This file exists if Raft has applied an entry before saving anything.
 	unsavedMarker string
-	// Nil under the simulator's first revision.
-	extras *extras
+	extras        *extras
 }
 
 // Main runs a node, with the arguments that submission.json gives it.
@@ -87,13 +85,8 @@ func Main(makeRaft Make) {
 	disk, err := storage.Open(folder)
 	exitOn(err)
 	votes := newVoteWatcher(me, disk)
-	var observer transport.Observer = votes
-	var added *extras
-	if !simulator.IsFirstRevision() {
-		added = newExtras(me, len(peerAddresses))
-		observer = bothWatchers{votes, added.counter}
-	}
-	network, err := transport.Listen(peerAddresses, me, observer)
+	added := newExtras(me, len(peerAddresses))
+	network, err := transport.Listen(peerAddresses, me, bothWatchers{votes, added.counter})
 	exitOn(err)
 	s := &server{
 		disk:          disk,
@@ -155,7 +148,7 @@ func (s *server) apply(message ApplyMsg) error {
 }
 
 func (s *server) isDeclined(message ApplyMsg) bool {
-	if !message.IsConditional || simulator.IsFirstRevision() {
+	if !message.IsConditional {
 		return false
 	}
 	raft, canDecline := s.raft.(conditionalRaft)
@@ -173,9 +166,7 @@ func (s *server) applySnapshot(index int, snapshot []byte) error {
 	if last := len(commands) - 1; last != index {
 		return fmt.Errorf("applyCh delivered the snapshot of index %d with SnapshotIndex %d", last, index)
 	}
-	if s.extras != nil {
-		s.extras.restores(index, s.store.lastIndex())
-	}
+	s.extras.restores(index, s.store.lastIndex())
 	s.store.restore(commands)
 	return nil
 }
@@ -193,7 +184,7 @@ func (s *server) applyCommand(index int, command any) error {
 		}
 	}
 	s.store.apply(index, command)
-	if index == next && (index+1)%s.snapshotInterval() == 0 {
+	if index == next && (index+1)%s.extras.snapshotInterval == 0 {
 		s.raft.Snapshot(index, s.store.snapshot())
 	}
 	return nil
@@ -205,13 +196,6 @@ func (s *server) wrongIndex(index, next int) error {
 		return fmt.Errorf("the service restarted empty, since it could not decode the stored snapshot: %v.\n%w", why, err)
 	}
 	return err
-}
-
-func (s *server) snapshotInterval() int {
-	if s.extras == nil {
-		return courseSnapshotInterval
-	}
-	return s.extras.snapshotInterval
 }
 
 func randomBits() uint64 {

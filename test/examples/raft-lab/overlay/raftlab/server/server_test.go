@@ -17,7 +17,8 @@ func newServer(t *testing.T) *server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &server{disk: disk, store: newStore(), unsavedMarker: filepath.Join(folder, "unsaved")}
+	marker := filepath.Join(folder, "unsaved")
+	return &server{disk: disk, store: newStore(), unsavedMarker: marker, extras: newExtras(1, 3)}
 }
 
 const noError = "<nil>"
@@ -90,7 +91,7 @@ func TestSnapshotThatGoesBackStaysInState(t *testing.T) {
 func TestNodesSnapshotAtDifferentIndexes(t *testing.T) {
 	intervals := map[int]bool{}
 	for me := 0; me < 5; me++ {
-		intervals[(&server{extras: newExtras(me, 5)}).snapshotInterval()] = true
+		intervals[newExtras(me, 5).snapshotInterval] = true
 	}
 	expect(t, len(intervals), "5")
 }

@@ -12,7 +12,7 @@ import (
 const (
 	option = 0x4f52444c
 
-	askRevision    = 0
+	askIfSimulated = 0
 	askPause       = 1
 	reportUnpaused = 2
 )
@@ -20,11 +20,7 @@ const (
 // never is the number of visits to skip at a place that is done with pauses.
 const never = -1
 
-var revision, isSimulated = request(askRevision, "\x00", nil)
-
-// IsFirstRevision reports whether the run is played under the simulator's first revision. Its
-// stored failures repeat only if the server behaves as it did when they were found.
-func IsFirstRevision() bool { return isSimulated && revision <= 1 }
+var isSimulated = request(askIfSimulated, "\x00", nil)
 
 // A Place is where a goroutine may be held up, as it may be on a busy machine.
 type Place struct {
@@ -38,7 +34,7 @@ type answer struct{ pauseMs, visitsToSkip int32 }
 
 // Visit sleeps for as long as the simulator says. Other goroutines go on.
 func (p *Place) Visit() {
-	if !isSimulated || IsFirstRevision() || p.visitsToSkip == never {
+	if !isSimulated || p.visitsToSkip == never {
 		return
 	}
 	if p.visitsToSkip > 0 {
@@ -59,9 +55,9 @@ func ReportUnpaused(files []string) {
 }
 
 // request takes a text that ends with a zero byte.
-func request(kind uintptr, text string, into *answer) (result int, isAnswered bool) {
+func request(kind uintptr, text string, into *answer) (isAnswered bool) {
 	bytes := []byte(text)
-	value, _, errno := syscall.RawSyscall6(syscall.SYS_PRCTL, option, kind,
+	_, _, errno := syscall.RawSyscall6(syscall.SYS_PRCTL, option, kind,
 		uintptr(unsafe.Pointer(&bytes[0])), uintptr(unsafe.Pointer(into)), 0, 0)
-	return int(value), errno == 0
+	return errno == 0
 }
