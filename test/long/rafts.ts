@@ -1,5 +1,5 @@
 /**
- * The servers on Debian's Raft libraries build and run, and the gallery's seeds find their bugs and replay exactly. These published
+ * The servers on Debian's Raft libraries build and run, and the gallery's scenarios show their bugs and replay exactly. These published
  * bugs are not found:
  *
  * - PySyncObj #166, the commit index falls: it is harmless, and gets only a warning.
@@ -21,7 +21,7 @@ import type { Outcome, Unit } from './unit.ts';
 
 interface Find {
   readonly server: string;
-  readonly flags: string;
+  readonly scenario: string;
   readonly kind: string;
 }
 
@@ -47,19 +47,17 @@ const lackingFor: Readonly<Record<string, () => readonly string[]>> = {
   ],
 };
 
-const row = /^\|`(\w+)`\|`(--profile \w+ --seed \d+)`\|`([\w-]+)`\|/gm;
+const row = /^\|`(\w+)`\|`([\w-]+\.json)`\|`([\w-]+)`\|/gm;
 const finds: readonly Find[] = [...readFileSync('harness/docs/gallery.md', 'utf8').matchAll(row)].map(
-  ([, server = '', flags = '', kind = '']) => ({ server, flags, kind }),
+  ([, server = '', scenario = '', kind = '']) => ({ server, scenario, kind }),
 );
-if (finds.length === 0) throw new Error('the gallery lists no seeds of Raft libraries');
+if (finds.length === 0) throw new Error('the gallery lists no scenarios of Raft libraries');
 
 const folderOf = (server: string): string => `test/examples/rafts/${server}`;
 
-async function findAndReplay({ server, flags, kind }: Find, out: string): Promise<Outcome> {
-  const found = await firstFailure(
-    [folderOf(server), '--seeds', '1', ...flags.split(' '), '--no-shrink'],
-    out,
-  );
+async function findAndReplay({ scenario, kind }: Find, out: string): Promise<Outcome> {
+  // Another compiler may shift the timing, so the first replay may try others.
+  const found = await firstFailure(['--replay', `${folderOf('scenarios')}/${scenario}`, '--no-shrink'], out);
   if (found?.folder === undefined) return { passed: false, figure: 'not found' };
   const history = historyIn(found.folder);
   const replayed = await firstFailure(['--replay', found.folder, '--exact', '--no-shrink'], out);
@@ -72,7 +70,7 @@ async function findAndReplay({ server, flags, kind }: Find, out: string): Promis
 
 function findUnit(find: Find): Unit {
   return {
-    name: `rafts: ${find.server} ${find.flags} shows ${find.kind}`,
+    name: `rafts: ${find.scenario} shows ${find.kind}`,
     seconds: find.kind === 'stall' ? 120 : 20,
     cores: 1,
     isPinned: true,
