@@ -145,8 +145,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
   },
   search: {
     remedy: {
-      en: 'Grade again with --jobs 1, or with a "run" that can be simulated: start the program itself, and compile it in "build". Otherwise add a decision',
-      es: 'Vuelve a calificar con --jobs 1, o con un "run" que se pueda simular: inicia el propio programa y compílalo en "build". Si no, añade una decisión',
+      en: 'If the program could not be simulated, let "run" start the program itself, compile it in "build", and grade again. Otherwise read the report, and add a decision',
+      es: 'Si el programa no se pudo simular, haz que "run" inicie el propio programa, compílalo en "build" y vuelve a calificar. Si no, lee el informe y añade una decisión',
     },
   },
   path: {

@@ -42,7 +42,8 @@ function endWithoutBreach(findings: readonly SearchFinding[], planned: number): 
   const { valid, gaps } = verdictOfRuns(totalsOf(findings.map(({ trial }) => trial)));
   if (valid === true) return { kind: 'held' };
   const [why] = findings.flatMap(({ cutShort }) => cutShort ?? []);
-  if (why !== undefined) return { kind: 'cut-short', why };
+  const cause = { kind: 'search' } as const;
+  if (why !== undefined) return { kind: 'cut-short', why, cause };
   const [gap] = valid === 'unknown' ? gaps : [];
-  return { kind: 'cut-short', why: gap ? phraseOf(gap, gap.text) : message('promise.other-failure') };
+  return { kind: 'cut-short', why: gap ? phraseOf(gap, gap.text) : message('promise.other-failure'), cause };
 }

@@ -121,6 +121,19 @@ describe('a search that cannot be simulated', () => {
     for (const resultOf of [open, late]) assert.equal((await graded(resultOf)).statuses, 'withheld,withheld');
   });
 
+  it('is not one whose simulated runs showed too little', async () => {
+    const simulate: Simulate = (task) => {
+      const finding = recorded('correct')(task);
+      const trial = { ...finding.trial, outcome: 'vacuous' } as const;
+      return task.options.test === 'search' ? { ...finding, outcome: 'vacuous', trial } : finding;
+    };
+    const grades = await gradeWith(rubric, simulate);
+    assert.deepEqual(
+      grades.map(({ cause }) => cause?.kind),
+      ['search', 'search'],
+    );
+  });
+
   it('is withheld under the runtime sim, with the reason', async () => {
     const { statuses, grades, played } = await graded(() => ({ outcome: 'held' }), 'sim');
     assert.deepEqual([statuses, played, grades[0].cause], ['withheld,withheld', [], { kind: 'search' }]);
