@@ -21,9 +21,10 @@ const settings = `
 export function openDatabase(bytes: Uint8Array = new Uint8Array()): Connection {
   const connection = new DatabaseSync(':memory:', {
     returnArrays: true,
-    // Otherwise Node throws for an integer above 2^53, or a name that it does not find, which would stop every node.
+    // Otherwise Node throws for an integer above 2^53, a name that it does not find, or both `:a` and `@a`. That would stop every node.
     readBigInts: true,
     allowUnknownNamedParameters: true,
+    allowBareNamedParameters: false,
     // SQLite's own defaults. Cascading deletes would do work that work.ts does not count.
     enableForeignKeyConstraints: false,
     enableDoubleQuotedStringLiterals: true,

@@ -253,6 +253,7 @@ describe('the SQL machine', () => {
     const subject = new Subject();
     assert.deepEqual(subject.read('SELECT :a, ?, :a, @b, ?2, ?', [1, 2, 3, 4]), [[1, 2, 1, 3, 2, 4]]);
     assert.deepEqual(subject.read('SELECT ?3, :b, ?1', [1, 2, 3, 4]), [[3, 4, 1]]);
+    assert.deepEqual(subject.read('SELECT :a, @a', { ':a': 1, '@a': 2 }), [[1, 2]]);
     assert.deepEqual(subject.read('SELECT $a::b, $a(x), ?', [1, 2]), [[1, 2, null]]);
     assert.equal(subject.read('SELECT :a', [1, 2]), 'txn-conflict: column index out of range');
   });
