@@ -55,7 +55,7 @@ function Overview({
   const shares = submissions
     .filter((grade) => grade.max > 0 && !grade.needsPerson)
     .map(({ score, max }) => score / max);
-  const leftOver = new Set(account.lists.flatMap(({ names }) => names)).size;
+  const leftOver = new Set(account.lists.flatMap(({ names, isRemark }) => (isRemark ? [] : names))).size;
   const mean =
     shares.length === 0 ? undefined : shares.reduce((sum, share) => sum + share, 0) / shares.length;
   return (

@@ -32,6 +32,8 @@ export interface AccountList {
   readonly remedy?: string;
   /** Lines to write in the table of decisions. */
   readonly rows?: readonly string[];
+  /** It leaves the teacher nothing to look into. */
+  readonly isRemark?: true;
 }
 
 type List =
@@ -176,7 +178,7 @@ function warningsOf(
     { ...words.outdone, names: named(outdoneDecisions) },
     { ...words.overridden, names: named(overriddenDecisions) },
     { ...words.removed, names: [...new Set(removed)] },
-    { label: words.keptMarks, names: keptMarks },
+    { label: words.keptMarks, names: keptMarks, isRemark: true },
     { ...words.keptCsv, names: keptCsv === undefined ? [] : [keptCsv] },
   ];
 }

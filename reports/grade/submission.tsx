@@ -146,7 +146,9 @@ function shown(
   const proof = run && isProof ? proofIn(run, number, language) : undefined;
   const failedNs = proof?.found.timeNs ?? Infinity;
   const faults = run && bandsOf(run.history, failedNs).filter(({ fromNs }) => fromNs <= failedNs);
-  return { item, trial, proof, hints: fittingHints(item.hints ?? [], faults) };
+  // Nothing has shown a mistake in a program that was withheld before it ran.
+  const isUntried = originalItem(item).status === 'withheld' && item.trials.length === 0;
+  return { item, trial, proof, hints: isUntried ? [] : fittingHints(item.hints ?? [], faults) };
 }
 
 interface Part {

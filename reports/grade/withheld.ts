@@ -133,8 +133,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
   },
   grant: {
     remedy: {
-      en: 'If your assignment allows that, put it in the rubric and grade again ("grade init" writes a built-in rubric to a file). Otherwise add a decision',
-      es: 'Si tu enunciado lo permite, ponlo en la rúbrica y vuelve a calificar («grade init» escribe una rúbrica integrada en un archivo). Si no, añade una decisión',
+      en: 'If your assignment allows that, grade this submission with --only and a copy of the rubric that has the line. In the rubric itself, it applies to every program. "grade init" writes a built-in rubric to a file. Otherwise add a decision',
+      es: 'Si tu enunciado lo permite, califica esta entrega con --only y una copia de la rúbrica que tenga esa línea. En la propia rúbrica, vale para todos los programas. «grade init» escribe una rúbrica integrada en un archivo. Si no, añade una decisión',
     },
   },
   undeclared: {

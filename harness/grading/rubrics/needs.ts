@@ -7,7 +7,7 @@ import type { DeclaredRefusals, ResponsePattern } from '../../contract/apiProfil
 import type { Cause } from '../../contract/cause.ts';
 import { refusals } from '../../contract/event.ts';
 import type { ProgramRules, Rubric, RubricItem, Text } from '../../contract/grading.ts';
-import { inEveryLanguage, message } from '../../contract/messages/index.ts';
+import { inEveryLanguage, listOf, message } from '../../contract/messages/index.ts';
 import type { ApiOverrides, Manifest, OperationOverride } from '../../contract/submission.ts';
 import { overridesOf } from '../../targets/submission/api.ts';
 import { nodesDefault } from '../../targets/submission/asModel.ts';
@@ -35,8 +35,8 @@ export function missingProxy(own: Manifest, { proxy }: ProgramRules): Withholdin
 }
 
 /**
- * Gives the line with the new values of the rubric's fields, or undefined if `grant` is empty. JSON is also YAML, so it fits either
- * kind of file.
+ * Gives a line with the new value of each of the rubric's fields, or undefined if `grant` is empty. JSON is also YAML, so it fits
+ * either kind of file.
  */
 export function withholdingFor(
   code: 'rubric.not-granted' | 'rubric.not-checked',
@@ -46,12 +46,13 @@ export function withholdingFor(
 ): Withholding | undefined {
   const stated = rulesFor(rubric, program === undefined ? {} : { program });
   const options = grant.options && { options: { ...stated.options, ...grant.options } };
-  const name = Object.entries({ ...grant, ...options })
-    .map(([field, value]) => `"${field}": ${JSON.stringify(value)}`)
-    .join(', ');
-  if (name === '') return undefined;
-  const line = program === undefined ? name : message('rubric.in-program', { line: name, program });
-  return { why: inEveryLanguage(message(code, { line })), cause: { kind: 'grant', name } };
+  const lines = Object.entries({ ...grant, ...options }).map(
+    ([field, value]) => `"${field}": ${JSON.stringify(value)}`,
+  );
+  if (lines.length === 0) return undefined;
+  const all = listOf(lines, 'and');
+  const line = program === undefined ? all : message('rubric.in-program', { line: all, program });
+  return { why: inEveryLanguage(message(code, { line })), cause: { kind: 'grant', name: lines.join(', ') } };
 }
 
 /** Even a rubric that was fitted to the program's own claims grants none of this, since it keeps faults from the data. */

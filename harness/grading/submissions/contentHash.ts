@@ -11,7 +11,7 @@ import {
   statSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
@@ -19,7 +19,7 @@ import { isSystemPath } from '../../runtime/sandbox/bubblewrap.ts';
 import { contains, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
 import { isInOrdeal } from '../../runtime/sandbox/ownPackage.ts';
 import { secretPaths } from '../../runtime/sandbox/secretPaths.ts';
-import { isGradeFolder, pathsIn, requireWithinLimits, stopIfAborted } from './limits.ts';
+import { pathsIn, requireWithinLimits, stopIfAborted } from './limits.ts';
 import { overlaidName } from './overlaid.ts';
 
 /** Names that are not needed to run a program, or that running it leaves behind. */
@@ -67,6 +67,13 @@ function* hashedPathsIn(folder: string, root: string): Generator<string> {
     else if (lstatSync(path).isDirectory()) yield* hashedPathsIn(path, root);
     else yield path;
   }
+}
+
+/** `grade .` writes its results inside the submission. If they counted, it could never resume. */
+function isGradeFolder(path: string): boolean {
+  // The record of the assignment is written first. Earlier releases wrote none.
+  const signs = ['.ordeal-assignment.json', 'journal.jsonl'];
+  return basename(path) === 'grades' && signs.some((name) => existsSync(join(path, name)));
 }
 
 function* piecesOfFile(file: string, buffer: Buffer): Generator<Buffer> {

@@ -41,8 +41,8 @@ export class Limits {
 /** Throws TooLarge, without opening a file. A link counts with the size of its file, which is hashed and may be copied. */
 export function requireWithinLimits(paths: readonly string[], limits: Limits = new Limits('folder')): void {
   for (const path of paths) {
-    // Nodes get no copy of these.
-    if (basename(path) === '.git' || isGradeFolder(path)) continue;
+    // Nodes get no copy of it.
+    if (basename(path) === '.git') continue;
     if (lstatSync(path).isDirectory()) requireWithinLimits(pathsIn(path), limits);
     else limits.add(existsSync(path) ? statSync(path).size : 0);
   }
@@ -53,13 +53,6 @@ export function pathsIn(folder: string): readonly string[] {
   return readdirSync(folder)
     .sort()
     .map((name) => join(folder, name));
-}
-
-/** `grade .` writes its results inside the submission. If they counted, it could never resume. */
-export function isGradeFolder(path: string): boolean {
-  // The record of the assignment is written first. Earlier releases wrote none.
-  const signs = ['.ordeal-assignment.json', 'journal.jsonl'];
-  return basename(path) === 'grades' && signs.some((name) => existsSync(join(path, name)));
 }
 
 export function stopIfAborted(signal: AbortSignal | undefined): void {

@@ -36,6 +36,8 @@ export interface PlannedTrial {
   readonly seeds?: SeedRange;
   /** Some of those may have another size. */
   readonly variesSize?: true;
+  /** For a real run that stands for the seeds of this size. */
+  readonly otherSize?: number;
 }
 
 const defaultSeeds: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];

@@ -1,13 +1,14 @@
 /** Runs one planned trial in the runtime that suits it, unless its result is in the journal. */
 import { codeIdentity } from '../../build/identity.ts';
 import {
+  textIn,
   type Doubt,
   type GradedTrial,
   type Runtime,
   type Text,
   type TrialOutcome,
 } from '../../contract/grading.ts';
-import { message, withCoded } from '../../contract/messages/index.ts';
+import { joined, message, phraseOf, withCoded } from '../../contract/messages/index.ts';
 import { searchName } from '../../contract/statement.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
@@ -73,6 +74,8 @@ export async function runPlanned(
     if (result === undefined) return undefined;
     if ('whyNot' in result) notSimulated = result;
     else if (couldNotRun(result)) notRun = result;
+    else if (variant.otherSize !== undefined && result.outcome !== 'held')
+      return [...passed, withReason(onOtherSize(result, variant.otherSize), notSimulated)];
     else if (result.outcome === 'held' && notSimulated?.isSuspect === true)
       return [result, unconfirmed(trial, notSimulated, context)];
     else if (result.outcome === 'held' && trial.needsBoth === true)
@@ -91,6 +94,19 @@ export async function runPlanned(
       ? withDoubts(undecided(trial, notSimulated as NotSimulated, context), context)
       : withReason(notRun, notSimulated),
   ];
+}
+
+/** As in the simulator, a program that does not even start on this size may be right for the one that its author had in mind. */
+function onOtherSize({ problem, ...result }: GradedTrial, nodes: number): GradedTrial {
+  const why = phraseOf(result, textIn(result.why ?? '', 'en'));
+  if (result.outcome === 'broken')
+    return withCoded({
+      ...result,
+      outcome: 'undecided',
+      why: message('size-skipped', { nodes, why }),
+    });
+  const sized = joined([message('graded-on-other-size', { nodes }), why], ' ');
+  return withCoded({ ...result, ...(problem && { problem }), why: sized });
 }
 
 export function onlySimulated({ needsBoth: _, ...trial }: PlannedTrial): PlannedTrial {
@@ -143,7 +159,8 @@ function* attemptsOf(
   // The seeds cannot show a race between two system calls, so the real run has to search at the full rate.
   if (!hasOwnGuest(language) || !ranInOwnGuest()) yield ['process', trial];
   if (trial.variesSize !== true || wasSimulated()) return;
-  for (const nodes of largerSizes) yield ['process', { ...trial, options: { ...trial.options, nodes } }];
+  for (const nodes of largerSizes)
+    yield ['process', { ...trial, otherSize: nodes, options: { ...trial.options, nodes } }];
 }
 
 /** Whether the trial is a directed test that will be simulated. */

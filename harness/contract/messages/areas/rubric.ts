@@ -58,8 +58,8 @@ export const rubricMessages = {
     es: () => 'un criterio anterior',
   }),
   'rubric.not-granted': entry<Texts<'line'>>({
-    en: ({ line }) => `the program needs what the rubric does not grant: ${line}`,
-    es: ({ line }) => `el programa necesita algo que la rúbrica no concede: ${line}`,
+    en: ({ line }) => `the program needs what the rubric grants only with the line ${line}`,
+    es: ({ line }) => `el programa necesita algo que la rúbrica solo concede con la línea ${line}`,
   }),
   'rubric.not-checked': entry<Texts<'line'>>({
     en: ({ line }) => `the program can take all this item's checks only if the rubric has: ${line}`,

@@ -1,9 +1,10 @@
 /** What a grading makes of the results of its runs. */
 import assert from 'node:assert/strict';
 import { ProgramError } from '../../../../harness/contract/exit.ts';
-import type { ItemGrade, RubricItem } from '../../../../harness/contract/grading.ts';
+import { textIn, type ItemGrade, type RubricItem } from '../../../../harness/contract/grading.ts';
 import { Refusal } from '../../../../harness/engine/refusal.ts';
 import { FailedProgram } from '../../../../harness/grading/blame/failedProgram.ts';
+import type { Runners } from '../../../../harness/grading/trials/runners.ts';
 import { withTemporaryFolder } from '../../../../harness/runtime/temporaryFolder.ts';
 import { durable, item, lineOf } from '../items.ts';
 import { gradeIn, gradeWith, recorded, runnersOf, type RealResult, type Simulate } from './givenResults.ts';
@@ -291,5 +292,18 @@ describe('a random run of several sizes', () => {
     assert.deepEqual(await sizesOf(refused), [3, 4, 5]);
     assert.deepEqual(await sizesOf(correct), [3]);
     assert.deepEqual(await sizesOf(refused, { nodes: 3 }), [3]);
+  });
+
+  it('is withheld if the program does not start on four, and names the size of a violation', async () => {
+    const onFour = (result: RealResult) =>
+      withTemporaryFolder('ordeal-test-', async (folder) => {
+        const items = [item('faults', { random: { simulatedSeeds: 3, variesSize: true } })];
+        const runReal: Runners['runReal'] = (trial, context) =>
+          runnersOf(refused, trial.options.nodes === 4 ? result : held, held).runReal(trial, context);
+        const [grade] = await gradeIn(folder, { items }, { ...runnersOf(refused, held, held), runReal });
+        return `${grade!.status}: ${textIn(grade!.why!, 'en')}`;
+      });
+    assert.match(await onFour({ outcome: 'broken', why: 'n1 exited' }), /^withheld: .*on 4 nodes.*n1 exited/);
+    assert.match(await onFour(violated), /^failed: This seed had 4 nodes.*a stale read/);
   });
 });
