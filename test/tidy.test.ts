@@ -375,8 +375,9 @@ describe('the tree is tidy', () => {
   });
 
   it('pure code uses no clock, randomness or I/O', () => {
+    // The SQL machine loads SQLite on first use, and keeps its databases in memory.
     const impure =
-      /\b(Date\.now|new Date\(\)|Math\.random|random(?:Int|Bytes|UUID|Fill)|getRandomValues|performance\.now|setTimeout|setInterval|setImmediate|(?<!(?:this|events)\.)\bprocess\.)/;
+      /\b(Date\.now|new Date\(\)|Math\.random|random(?:Int|Bytes|UUID|Fill)|getRandomValues|performance\.now|setTimeout|setInterval|setImmediate|(?<!(?:this|events)\.)\bprocess\.(?!getBuiltinModule\('node:sqlite'\)))/;
     const wrong = pure.flatMap((file) =>
       textOf(file)
         .split('\n')

@@ -38,9 +38,6 @@ export async function bundlePlayground(
 const withoutNode: Plugin = {
   name: 'without-node',
   setup(setup) {
-    // Only the SQL state machine uses it, and a session cannot choose that.
-    setup.onResolve({ filter: /^node:sqlite$/ }, () => ({ path: 'sqlite', namespace: 'omitted' }));
-    setup.onLoad({ filter: /./, namespace: 'omitted' }, () => ({ contents: 'export let DatabaseSync;' }));
     // esbuild alone accepts an import that it cannot resolve, if it is in a try block.
     setup.onResolve({ filter: /^[^.]/ }, ({ path }) =>
       isBuiltin(path) ? { errors: [{ text: `a browser does not have ${path}` }] } : undefined,

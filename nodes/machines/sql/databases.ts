@@ -2,7 +2,7 @@
  * SQLite databases, each a file in memory. A restart or a snapshot keeps only the file, so results may not depend on the
  * state of a connection (see functions.ts and text.ts).
  */
-import { DatabaseSync } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
 
 export type Connection = DatabaseSync;
 export type SqlValue = bigint | number | string | Uint8Array | null;
@@ -19,7 +19,9 @@ const settings = `
 
 /** Opens a copy of a file's bytes, or an empty database. Its rows are arrays. It is closed when it is garbage collected. */
 export function openDatabase(bytes: Uint8Array = new Uint8Array()): Connection {
-  const connection = new DatabaseSync(':memory:', {
+  // Whatever lists the models imports this file, also in a browser.
+  const sqlite = process.getBuiltinModule('node:sqlite');
+  const connection = new sqlite.DatabaseSync(':memory:', {
     returnArrays: true,
     // Otherwise Node throws for an integer above 2^53, a name that it does not find, or both `:a` and `@a`. That would stop every node.
     readBigInts: true,
