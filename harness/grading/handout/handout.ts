@@ -18,6 +18,8 @@ export interface HandoutSpec {
   readonly tools?: readonly ToolVersion[];
   /** What the adapter and the public functions import, as `name@version`. */
   readonly packages?: readonly string[];
+  /** No rubric was named, as in the tutorial. The student's own runs then begin with the model's basic claim. */
+  readonly isPlain?: boolean;
 }
 
 /** Where a hand-out keeps the overlay for `grade`. It is hidden, so that build tools do not find each file twice. */
@@ -75,7 +77,7 @@ export function handoutFiles(spec: HandoutSpec): Files {
     ...rules,
     ...(proxy && { proxy: { run: [program, `proxy.${ending}`, '{port}', '{peerPorts}'], ...proxy } }),
     ...(state && { state: typeof state === 'string' ? state : { path: '/state', ...state } }),
-    ...(Object.keys(options).length > 0 && { options }),
+    ...(Object.keys(options).length > 0 && spec.isPlain !== true && { options }),
   };
   return {
     'submission.json': `${JSON.stringify(manifest, null, 2)}\n`,

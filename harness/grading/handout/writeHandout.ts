@@ -52,7 +52,8 @@ export function writeHandout(options: HandoutOptions, warn?: (warning: Phrase) =
   }
   const hasModel = (options.model ?? rubric.model) !== undefined || !rubric.items.every(hasOnlyFunctions);
   const { packages } = own.published;
-  const spec = { rubric, model: hasModel ? model : undefined, template, language, tools, packages };
+  const isPlain = given === undefined;
+  const spec = { rubric, model: hasModel ? model : undefined, template, language, tools, packages, isPlain };
   const choosesStarter = options.model !== undefined || template !== 'python';
   if (choosesStarter && source?.kind === 'unit') warn?.(message('unit.own-starter'));
   if (choosesStarter && source?.kind === 'course') warn?.(message('unit.one-of-course', { model }));
