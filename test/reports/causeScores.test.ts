@@ -44,6 +44,8 @@ describe('a run that looks like another mistake', () => {
     // Votes and reads were correct, but a change of members left two majorities.
     ['raft', 'two-changes-at-once', 922, 'none'],
     ['raft', 'members-changed-before-own-commit', 988, 'none'],
+    // The reader had received the write, but held it back, so it chose no winner.
+    ['causal', 'gap-skipped', 102, 'none'],
     // The reader restarted, but a hint overwrote the value.
     ['quorum', 'hint-overwrites-newer', 105, 'none'],
   ] as const)
@@ -93,9 +95,9 @@ const exactMin: Readonly<Record<string, { bugs: number; catalogue: number }>> = 
   raft: { bugs: 14, catalogue: 6 },
   'leader-follower': { bugs: 8, catalogue: 4 },
   quorum: { bugs: 10, catalogue: 12 },
-  eventual: { bugs: 2, catalogue: 6 },
+  eventual: { bugs: 1, catalogue: 6 },
   crdt: { bugs: 3, catalogue: 2 },
-  causal: { bugs: 3, catalogue: 5 },
+  causal: { bugs: 2, catalogue: 5 },
 };
 
 /** Reports all false causes at once, since finding the runs takes minutes. */

@@ -71,6 +71,8 @@ export function bothSawBoth(violation: Diverged): boolean {
   const { witness, loss, journey, rival } = violation;
   const wasOffered = (traced: Journey | undefined): boolean => {
     if (traced === undefined) return false;
+    // A causal store may hold back what it receives, and so never have it to choose from.
+    if (violation.context.architecture === 'causal') return traced.write.node === traced.read.node;
     // A node of a quorum store also receives values in replies to its queries.
     const receivers = isQuorumStore(violation) ? traced.copiedTo : traced.reached;
     return [traced.write.node, ...receivers].includes(traced.read.node);
