@@ -24,7 +24,7 @@ describe('the playground command', () => {
       'Permission is hereby granted',
     ])
       assert(page.includes(part), part);
-    assert(!page.includes('node:sqlite'));
+    assert(!/(from|import|require)\W+node:/.test(page), "it imports none of Node's modules");
     assert.equal(page.split('</script').length, 2);
   });
 

@@ -53,7 +53,7 @@ describe('a search on real processes', function () {
     });
   });
 
-  itLong('charges a broken promise', async function () {
+  itFurther('charges a broken promise', async function () {
     const { items } = await graded(this, 'g-counter', 'merge-adds', 1);
     const trial = items.flatMap(({ trials }) => trials).find(({ brokenPromise }) => brokenPromise);
     assert.equal(trial?.runtime, 'process', JSON.stringify(items.map(({ why }) => why)));
