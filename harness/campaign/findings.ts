@@ -165,8 +165,8 @@ function sizeOf({
   trial,
   history,
 }: RecordedRun): Pick<ShrunkFailure, 'nodes' | 'faults' | 'rounds' | 'operations' | 'finalOperations'> {
-  const { nodes, schedule, lapses } = scenario;
-  const rounds = lapses === undefined ? scenario.rounds?.length : 2 * lapses.length;
+  const { nodes, schedule } = scenario;
+  const rounds = scenario.rounds?.length;
   const events = faultEventsIn(history);
   const healed = events.find(({ kind }) => kind === 'heal')?.index ?? Infinity;
   const finalOperations = history.filter(({ type, index }) => type === 'invoke' && index > healed).length;

@@ -11,20 +11,29 @@ import type { NodeId } from '../base/ids.ts';
  * - `majority`: any majority.
  * - `minority`: the largest minority with the leader.
  * - `rest`: the nodes that the previous round left out.
+ * - `returning`: a bare majority with the leader and those nodes, which cannot serve until they have caught up.
  */
-export type GroupKind = 'others' | 'majority' | 'minority' | 'rest' | 'all';
+export type GroupKind = 'others' | 'majority' | 'minority' | 'rest' | 'returning' | 'all';
 
 /** What happens to the nodes outside the group: their messages to and from it are held or dropped, or they do not run. */
 export type Absence = 'hold' | 'drop' | 'pause' | 'kill';
 
-/** The fields are in the order in which they act. An absent one does nothing. */
+/**
+ * The fields are in the order in which they act. An absent one does nothing, like 0 or false. No round relies on another, so any
+ * list of rounds can be played.
+ */
 export interface Round {
   /** The seed of its choices of nodes and operations. */
   readonly pick: number;
   readonly group: GroupKind;
   readonly absence: Absence;
-  /** A member of the group is killed, and starts again at once: the leader, if it is one. */
+  /**
+   * A member of the group is killed, and starts again at once: the leader, if it is one. In `returning` it is a node that returns,
+   * a few messages later.
+   */
   readonly restarts?: boolean;
+  /** Probes at the last leader if it is cut off, which it cannot commit. */
+  readonly tail?: number;
   /** Writes at the last leader, which may just have been cut off. */
   readonly earlyWrites?: number;
   /** Requests to the last leader to remove or add a member. */
@@ -46,6 +55,10 @@ export interface Round {
   readonly followerReads?: boolean;
   /** The group has to accept a write, if the system claims that it can. Removed members are taken back instead. */
   readonly demands?: boolean;
+  /** A read at the leader and then a write, each awaited. In the other order, the write would hide what a snapshot lacked. */
+  readonly readsThenWrites?: boolean;
+  /** Probes at the leader, so that it compacts its log. If the nodes show where their logs start, that decides their number. */
+  readonly backlog?: number;
 }
 
 /** The names of the nemesis events that tell the rounds of a history. */

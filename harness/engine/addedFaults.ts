@@ -69,7 +69,7 @@ export function withTimedPowerLosses<Planned extends Plan>(plan: Planned, prng: 
   return withAfterSends(timed, partOfPhase(config, 1 / 4, prng), prng);
 }
 
-/** For rounds and lapses of such a program. With `disk` among the faults, their kills are power losses. */
+/** For rounds of such a program. With `disk` among the faults, their kills are power losses. */
 export function withScriptedPowerLosses<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
   const config = { ...plan.config, faults: [...new Set([...plan.config.faults, 'disk'])] };
   const span = { atMs: 0, durationMs: Math.floor(phaseOf(config).endMs) };

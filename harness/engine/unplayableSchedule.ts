@@ -1,6 +1,6 @@
 /**
  * Refuses a path given to `--schedule` if the faults that it stands for are not entries that a run can inject. The run would
- * pass without them. Rounds, lapses, directed tests and the playground start their faults themselves, and store an empty schedule.
+ * pass without them. Rounds, directed tests and the playground start their faults themselves, and store an empty schedule.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

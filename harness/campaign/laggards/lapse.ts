@@ -1,19 +1,14 @@
 /**
- * A lapse is the unit of the profile `laggards`. A minority stays away while the others write enough to compact their logs past
- * it. It then returns to a bare majority, which cannot serve until it has caught up.
+ * Draws the rounds of the profile `laggards`. In each *lapse*, a minority stays away for a round while the others write enough to
+ * compact their logs past it. In the next round it returns to a bare majority, which cannot serve until it has caught up.
  */
 import type { Prng } from '../../base/prng.ts';
 import type { Round } from '../../contract/round.ts';
 import { pickWeighted } from '../../faults/targets.ts';
-import { limitedTo } from '../trials/randomRounds.ts';
+import { limitedTo, withoutIdleFields } from '../trials/randomRounds.ts';
 
 /** `group` is the nodes that stay. With `restarts`, one of the others is killed a few messages after its return. */
-export interface Lapse extends Pick<Round, 'pick' | 'group' | 'absence' | 'restarts'> {
-  /** The writes that a leader gets once it is cut off, and cannot commit. */
-  readonly tail: number;
-  /** The writes of the group. If the nodes show where their logs start, that decides instead, unless this is 0. */
-  readonly backlog: number;
-}
+export type Lapse = Pick<Round, 'pick' | 'group' | 'absence' | 'restarts' | 'tail' | 'backlog'>;
 
 /** Few systems are tested with longer intervals between snapshots, and every write costs time. */
 const backlogs = { short: 16, long: 64 };
@@ -24,7 +19,7 @@ const tailMargin = 16;
  * A slow program gets few of these seeds, so each starts with the longest tail and backlog. The other two lapses vary, and let a
  * node lead that has only just caught up. `faults` are those that may be injected.
  */
-export function randomLapses(prng: Prng, faults: readonly string[]): readonly Lapse[] {
+export function laggardRounds(prng: Prng, faults: readonly string[]): readonly Round[] {
   const first: Lapse = {
     pick: prng.int(0, 1e6),
     group: 'others',
@@ -33,7 +28,19 @@ export function randomLapses(prng: Prng, faults: readonly string[]): readonly La
     tail: backlogs.long + tailMargin,
     backlog: backlogs.long,
   };
-  return [first, randomLapse(prng), randomLapse(prng)].map((lapse) => limitedTo(faults, lapse));
+  const rounds = roundsOfLapses([first, randomLapse(prng), randomLapse(prng)]);
+  return rounds.map((round) => withoutIdleFields(limitedTo(faults, round)));
+}
+
+/** The first round writes a value for the snapshots to hold. */
+export function roundsOfLapses(lapses: readonly Lapse[]): readonly Round[] {
+  return [
+    { pick: 0, group: 'all', absence: 'hold', writes: 1, awaitsWrites: true, demands: true },
+    ...lapses.flatMap(({ restarts = false, ...lapse }): Round[] => [
+      { ...lapse, demands: true, readsThenWrites: true },
+      { pick: lapse.pick + 1, group: 'returning', absence: lapse.absence, restarts, demands: true },
+    ]),
+  ];
 }
 
 function randomLapse(prng: Prng): Lapse {

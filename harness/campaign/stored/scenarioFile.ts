@@ -10,6 +10,7 @@ import { scenarioPath } from '../../store/runFolder.ts';
 import { simulatedReference } from '../../targets/reference/simulated.ts';
 import { textOf } from '../../text/encoding.ts';
 import { selectsProgram, type CampaignOptions } from '../campaign.ts';
+import { roundsOfLapses, type Lapse } from '../laggards/lapse.ts';
 import type { RecordedRun } from '../serve.ts';
 import { sessionIn } from '../session/parse.ts';
 import { planSession } from '../session/sessionPlan.ts';
@@ -84,7 +85,7 @@ export function readScenario(path: string): OpenedScenario {
   const valid = stored as ScenarioFile;
   try {
     return withProgramFound(
-      withValidSession({ ...valid, scenario: withoutRetiredFields(valid.scenario) }),
+      withValidSession({ ...valid, scenario: withLapsesAsRounds(withoutRetiredFields(valid.scenario)) }),
       file,
     );
   } catch (error) {
@@ -96,6 +97,11 @@ function withoutRetiredFields(scenario: Scenario): Scenario {
   return Object.fromEntries(
     Object.entries(scenario).filter(([name]) => !retiredFields.has(name)),
   ) as Scenario;
+}
+
+/** Up to 1.2.0, the profile `laggards` stored its lapses. */
+function withLapsesAsRounds({ lapses, ...scenario }: Scenario & { lapses?: readonly Lapse[] }): Scenario {
+  return lapses === undefined ? scenario : { ...scenario, rounds: roundsOfLapses(lapses) };
 }
 
 /** `hash` is that of the replay. Undefined if this release stored the scenario, since only a changed program then changes its run. */

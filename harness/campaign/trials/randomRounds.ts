@@ -136,7 +136,7 @@ function fewMessages(prng: Prng, nodes: number): number {
 }
 
 /** The round without the faults that are not listed. */
-export function limitedTo<Step extends Round>(faults: readonly string[], round: Step): Step {
+export function limitedTo(faults: readonly string[], round: Round): Round {
   const preferred: readonly Absence[] = [round.absence, 'hold', 'pause', 'kill'];
   const absence = preferred.find((one) => faults.includes(faultOfAbsence[one]));
   const restarts = round.restarts === true && faults.includes('kill');

@@ -12,25 +12,15 @@ import { exhausted } from '../../generator/leaves.ts';
 import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
 import { quietNetwork } from '../../simulator/network.ts';
 import type { SlowSyncs } from '../../simulator/personality.ts';
-import type { Lapse } from '../laggards/lapse.ts';
-import { laggardsProfile } from '../laggards/profile.ts';
 import { sessionIn } from '../session/parse.ts';
 import type { TimedMove } from '../session/session.ts';
 import { planSession } from '../session/sessionPlan.ts';
 import { maelstromProfile } from './maelstromProfile.ts';
-import { timedProfiles } from './profiles.ts';
+import { scriptedProfiles, timedProfiles } from './profiles.ts';
 import { limitedTo } from './randomRounds.ts';
-import { roundsProfile, syncsProfile } from './roundsProfile.ts';
+import { roundsProfile } from './roundsProfile.ts';
 import type { SimProfile } from './simProfile.ts';
-import {
-  admitsDelays,
-  isScripted,
-  planTest,
-  planTrial,
-  withLapses,
-  type Campaign,
-  type TrialPlan,
-} from './trialPlan.ts';
+import { admitsDelays, isScripted, planTest, planTrial, type Campaign, type TrialPlan } from './trialPlan.ts';
 
 export interface Scenario {
   /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
@@ -50,15 +40,13 @@ export interface Scenario {
   readonly hasQuietNetwork: boolean;
   /** Whether printing takes no virtual time and no random number, so that an added log line leaves the run as it is. */
   readonly hasFreeOutput?: boolean;
-  /** Stalls of a program's disks during the rounds or lapses. */
+  /** Stalls of a program's disks during the rounds. */
   readonly slowSyncs?: SlowSyncs;
   /** Pauses of its threads during them. */
   readonly threadPauses?: ThreadPauses;
   /** They replace the schedule and the operations. */
   readonly rounds?: readonly Round[];
-  /** So do these, in the profile `laggards`. */
-  readonly lapses?: readonly Lapse[];
-  /** And these, in the test `search`. */
+  /** So do these, in the test `search`. */
   readonly actions?: readonly SearchAction[];
   /** The indexes of the steps of a directed test that are not played. */
   readonly omittedSteps?: readonly number[];
@@ -73,10 +61,9 @@ export interface Scenario {
 }
 
 /** Undefined if the scenario follows a schedule. */
-export function scriptedProfileOf({ profile, rounds, lapses }: Scenario): SimProfile | undefined {
-  if (lapses !== undefined) return laggardsProfile;
+export function scriptedProfileOf({ profile, rounds }: Scenario): SimProfile | undefined {
   if (rounds === undefined) return undefined;
-  return profile === syncsProfile.name ? syncsProfile : roundsProfile;
+  return scriptedProfiles.find(({ name }) => name === profile) ?? roundsProfile;
 }
 
 /** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */
@@ -121,7 +108,6 @@ export function recordSeed<Model extends System>(
       ...(history.some(({ f }) => f === edgeCaseEvent) && epilogueOf(plan)),
       ...(plan.script && { rounds: plan.script.rounds }),
       ...(plan.actions && { actions: plan.actions, operations: null }),
-      ...(plan.lapses && { lapses: plan.lapses }),
       ...(isScripted(plan) && {
         operations: null,
         timeLimitMs: 1000 * (campaign.settings.timeLimit ?? 1),
@@ -164,7 +150,7 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
     return timing === 0 ? plan : { ...plan, prng: plan.prng.fork(`timing-${timing}`) };
   }
   const timeLimit = scenario.timeLimitMs / 1000;
-  const { rounds, lapses, hasFinalReads } = scenario;
+  const { rounds, hasFinalReads } = scenario;
   const scriptedProfile = scriptedProfileOf(scenario);
   const timed = scriptedProfile === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
   const settings = { ...campaign.settings, nodes, timeLimit, ...timed };
@@ -175,9 +161,8 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
   const { workload, personality, prng } = plan;
   // The program may claim less than when the rounds were stored.
   const survivable = rounds?.map((round) => limitedTo(plan.config.faults, round));
-  const survivableLapses = lapses?.map((lapse) => limitedTo(plan.config.faults, lapse));
   return {
-    ...(survivableLapses ? withLapses(plan, survivableLapses) : plan),
+    ...plan,
     ...(survivable && { script: { rounds: survivable, hasEnding: hasFinalReads } }),
     ...(scenario.demandsProgress === true && plan.stalls && { stalls: { atEnd: 'always' } }),
     asksEdgeCases: scenario.asksEdgeCases === true && plan.asksEdgeCases,

@@ -22,7 +22,6 @@ import {
   type Current,
   type Reduction,
 } from './reductions.ts';
-import { fewerLapses, simplerLapses } from '../laggards/reductions.ts';
 import { fewerPausingPlaces, fewerThreadPauses, likeliestPausingPlaces } from './pauseReductions.ts';
 import { endAtFailure, fewerRounds, simplerRounds } from './roundReductions.ts';
 import type { Scenario } from './scenario.ts';
@@ -65,14 +64,6 @@ const roundReductions: readonly Reduction[] = [
   fewerNodes,
   fewerRounds,
   simplerRounds,
-];
-
-const lapseReductions: readonly Reduction[] = [
-  fewerPausingPlaces,
-  noSlowSyncs,
-  fewerLapses,
-  fewerNodes,
-  simplerLapses,
 ];
 
 /** How many other timings each candidate gets. A round is repeated while it makes progress. */
@@ -195,9 +186,8 @@ export async function shrinkHurried(
   return failing.scenario;
 }
 
-function reductionsOf({ rounds, lapses, actions }: Scenario): readonly Reduction[] {
+function reductionsOf({ rounds, actions }: Scenario): readonly Reduction[] {
   if (actions !== undefined) return searchReductions;
-  if (lapses !== undefined) return lapseReductions;
   return rounds === undefined ? timedReductions : roundReductions;
 }
 
@@ -208,12 +198,11 @@ function retimed(scenario: Scenario, timing: number): Scenario {
 }
 
 function sizeOf({ scenario, history }: Current): number {
-  const { nodes, schedule, rounds = [], lapses = [], actions = [] } = scenario;
+  const { nodes, schedule, rounds = [], actions = [] } = scenario;
   return (
     nodes +
     schedule.length +
     rounds.length +
-    lapses.length +
     actions.length +
     history.filter(({ type }) => type === 'invoke').length
   );

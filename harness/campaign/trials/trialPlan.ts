@@ -25,8 +25,7 @@ import type { CallLimit } from '../../simulator/simulation.ts';
 import { optionName } from '../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../engine/plan.ts';
-import { laggardsRun } from '../laggards/laggardsRun.ts';
-import { randomLapses, type Lapse } from '../laggards/lapse.ts';
+import { laggardRounds } from '../laggards/lapse.ts';
 import { laggardsProfile } from '../laggards/profile.ts';
 import type { Session } from '../session/session.ts';
 import type { RunParameters, SimProfile } from './simProfile.ts';
@@ -89,8 +88,6 @@ export interface TrialPlan<Model extends System = System> extends SimPlan<Model>
   readonly isMeasured?: boolean;
   /** The faults that the profile asked for, including those that do not apply. Absent if the user chose the faults. */
   readonly profileFaults?: readonly string[];
-  /** Set by `withLapses`. */
-  readonly lapses?: readonly Lapse[];
   /** Set for a run of a search. */
   readonly actions?: readonly SearchAction[];
 }
@@ -117,7 +114,7 @@ const shrunkClusterShare = 0.5;
 const changingMembersShare = 0.15;
 /** Far longer than a round takes on average. It only stops a run that hangs. */
 const roundSecondsMax = 60;
-/** The same for all the lapses of a seed. */
+/** The same for all the rounds of a seed of `laggards`. */
 const laggardsSecondsMax = 3600;
 /** Long enough for the leader to change while a node is still writing. */
 const slowSyncs: SlowSyncs = { share: 0.08, longestMs: 3000 };
@@ -190,7 +187,7 @@ function withAddedFaults<Model extends System>(
   return withKinds(withTimedPowerLosses(plan, prng.fork('power')));
 }
 
-/** For a seed of rounds or lapses. */
+/** For a seed of rounds. */
 function withPowerLosses<Model extends System>(plan: TrialPlan<Model>): TrialPlan<Model> {
   if (plan.description.durability.value !== 'power-loss') return plan;
   return withKinds(withScriptedPowerLosses(plan, plan.prng.fork('after-sends')));
@@ -273,16 +270,8 @@ function planLaggards<Model extends System>(
   const plan = planProfile({ ...campaign, settings }, seed);
   const network = networkFor(campaign.target, plan.personality.network, prng);
   const personality = { ...plan.personality, network };
-  const lapses = randomLapses(prng.fork('lapses'), plan.config.faults);
-  return withLapses({ ...plan, personality, stalls: {}, awaitsCatchUp: claimsToSurviveAll(plan) }, lapses);
-}
-
-/** The same plan, driven by these lapses. */
-export function withLapses<Model extends System>(
-  plan: TrialPlan<Model>,
-  lapses: readonly Lapse[],
-): TrialPlan<Model> {
-  return { ...plan, lapses, scripted: (options) => laggardsRun(lapses, options) };
+  const script = { rounds: laggardRounds(prng.fork('lapses'), plan.config.faults), hasEnding: true };
+  return { ...plan, personality, stalls: {}, awaitsCatchUp: claimsToSurviveAll(plan), script };
 }
 
 /** The same plan, which reports a stall early. */
@@ -290,9 +279,9 @@ export function hurried<Model extends System>(plan: TrialPlan<Model>): TrialPlan
   return plan.stalls === undefined ? plan : { ...plan, stalls: { ...plan.stalls, isHurried: true } };
 }
 
-/** Whether rounds or lapses drive the run, instead of a schedule. */
-export function isScripted({ script, lapses }: TrialPlan): boolean {
-  return (script ?? lapses) !== undefined;
+/** Whether rounds drive the run, instead of a schedule. */
+export function isScripted({ script }: TrialPlan): boolean {
+  return script !== undefined;
 }
 
 function planProfile<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {

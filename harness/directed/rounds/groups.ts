@@ -60,6 +60,7 @@ export class Groups {
       majority: shuffled.slice(0, majority),
       minority: [leader, ...others].slice(0, majority - 1),
       rest: absent,
+      returning: [...new Set([leader, ...absent, ...others])].slice(0, majority),
       all: members,
     }[kind];
     return chosen.length === 0 ? members : members.filter((node) => chosen.includes(node));

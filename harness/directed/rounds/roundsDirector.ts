@@ -2,11 +2,12 @@
 import type { NodeId } from '../../base/ids.ts';
 import { createPrng, type Prng } from '../../base/prng.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
-import type { Op } from '../../contract/event.ts';
+import type { NemesisEvent, Op } from '../../contract/event.ts';
 import { roundEvents, type Round, type RoundStart } from '../../contract/round.ts';
 import { isLeaderless } from '../../contract/systemDescription.ts';
 import { crashOf } from '../../faults/disk.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
+import { Backlogs } from '../../run/progress/backlogs.ts';
 import type { RunnerOptions } from '../../run/runnerOptions.ts';
 import type { Waits } from '../../run/waits.ts';
 import { FollowerRequests } from './followers.ts';
@@ -25,6 +26,7 @@ export interface RoundsScript {
 const paces = {
   start: 30,
   election: 4,
+  catchUp: 20,
   operation: 4,
   firstMessage: 1,
   messages: 0.2,
@@ -33,6 +35,8 @@ const paces = {
 } as const;
 /** Enough to include a write and a few heartbeats. */
 const calmMessagesPerNode = 8;
+/** A returning node restarts after fewer messages than this, so before, during or just after the transfer of a snapshot. */
+const returnMessagesMax = 16;
 const endingOperationsMax = 12;
 /** The share of a round's writes that may be compare-and-sets. */
 const anyUpdateShare = 0.25;
@@ -43,6 +47,7 @@ export class RoundsDirector implements Director {
   private readonly options: RunnerOptions;
   private readonly operations: Operations;
   private readonly groups: Groups;
+  private readonly backlogs: Backlogs;
   private readonly members: MemberRequests | undefined;
   private readonly followerReads: FollowerRequests;
   private readonly followerWrites: FollowerRequests;
@@ -58,6 +63,7 @@ export class RoundsDirector implements Director {
     this.options = options;
     this.operations = operations;
     this.groups = new Groups(run, crashOf(options.config));
+    this.backlogs = new Backlogs(run.progress);
     this.members = membership && new MemberRequests(run, membership);
     this.followerReads = new FollowerRequests(operations);
     this.followerWrites = new FollowerRequests(operations);
@@ -109,21 +115,27 @@ export class RoundsDirector implements Director {
 
   private *connect({ group: kind, absence, restarts }: Round, number: number): Waits {
     const { groups, prng } = this;
-    const { clients, port, members } = this.run;
+    const { members, progress } = this.run;
     const group = groups.choose(kind, this.leader, prng);
     const absent = members.filter((node) => !group.includes(node));
     const member = prng.pick(group);
-    const restarted = group.includes(this.leader) ? this.leader : member;
+    const returning = kind === 'returning' ? groups.absent.find((node) => group.includes(node)) : undefined;
+    const restarted = returning ?? (group.includes(this.leader) ? this.leader : member);
     const start: RoundStart = { number, group, absent, absence, ...(restarts === true && { restarted }) };
     this.reportLeaders();
-    clients.recordNemesis({ f: roundEvents.start, value: { ...start } }, port.nowNs);
+    this.record(roundEvents.start, { ...start });
+    this.backlogs.begin();
     yield* groups.leaveOut(absent, absence);
-    if (restarts === true && !groups.isStarting) yield* groups.restart(restarted);
+    if (restarts !== true || groups.isStarting) return;
+    if (returning !== undefined)
+      yield* progress.watch.messages(prng.int(0, returnMessagesMax), this.ms(paces.responses));
+    yield* groups.restart(restarted);
   }
 
   private *play(round: Round): Waits {
     const { progress } = this.run;
     const { watch } = progress;
+    this.leaveTail(round.tail);
     this.write(round.earlyWrites);
     this.changeMembers(round.earlyChanges);
 
@@ -141,9 +153,19 @@ export class RoundsDirector implements Director {
     }
     if (round.reads === true) yield* this.read();
     if (round.followerReads === true) this.readAtFollowers();
-    if (round.demands !== true) return;
+    if (round.demands === true) yield* this.demand(round.group === 'returning');
+    if (progress.stall !== undefined) return;
+    if (round.readsThenWrites === true)
+      for (const suits of [this.operations.isRead, this.operations.isWrite])
+        yield* this.responses([this.invoke(this.leader, suits)], paces.operation);
+    yield* this.writeBacklog(round.backlog);
+  }
+
+  /** A group that only waits for a node to catch up says nothing about the pace, and gets time even if nothing is claimed. */
+  private *demand(isCatchingUp: boolean): Waits {
     if (this.members !== undefined) yield* this.members.restore();
-    if (this.mustServe) this.follow(yield* this.awaitService());
+    if (isCatchingUp) this.follow(yield* this.probe(paces.catchUp));
+    else if (this.mustServe) this.follow(yield* this.awaitService());
   }
 
   /** Reconnects all nodes, and lets each kind of operation succeed, so that the run has something to check. */
@@ -194,16 +216,21 @@ export class RoundsDirector implements Director {
 
   private *awaitService(sinceMs = this.run.port.elapsedMs()): Waits<NodeId | undefined> {
     const { progress, port } = this.run;
-    const group = this.groups.current;
     const probedMs = port.elapsedMs();
-    const server = yield* this.mustServe
-      ? progress.demand(group)
-      : progress.awaitService(group, this.ms(paces.election));
+    const server = yield* this.probe(paces.election);
     if (server === undefined) return undefined;
     const servedMs = port.elapsedMs();
     const fromMs = this.wasWaitNeedless(servedMs - probedMs) ? probedMs : sinceMs;
     progress.onServed(servedMs - fromMs, false);
     return server;
+  }
+
+  /** Returns the node that accepted a write. `limit` applies if the group does not have to. */
+  private probe(limit: number): Waits<NodeId | undefined> {
+    const { progress } = this.run;
+    const group = this.groups.current;
+    if (this.mustServe) return progress.demand(group, this.backlogs.entries);
+    return progress.awaitService(group, this.ms(limit));
   }
 
   /**
@@ -217,17 +244,14 @@ export class RoundsDirector implements Director {
 
   /** Moves on to the group's leader, or else to the node that served. Returns false if the group has to elect one first. */
   private follow(server: NodeId | undefined): boolean {
-    const { clients, port, progress } = this.run;
-    const { watch } = progress;
+    const { watch } = this.run.progress;
     const group = this.groups.current;
     const seen = watch.leaderOf(group);
     const leader = seen ?? group.find((node) => node === server);
     if (leader === undefined && watch.seesLeaders) return false;
     this.leader = leader ?? this.prng.pick(group);
-    if (seen !== undefined && watch.hasRoles) {
-      const value = { node: seen, term: watch.views.get(seen)!.term };
-      clients.recordNemesis({ f: roundEvents.leader, value }, port.nowNs);
-    }
+    if (seen !== undefined && watch.hasRoles)
+      this.record(roundEvents.leader, { node: seen, term: watch.views.get(seen)!.term });
     return true;
   }
 
@@ -237,6 +261,17 @@ export class RoundsDirector implements Director {
     if (!testsReferenceModel(this.options.config)) return;
     for (const [node, { isLeader, term }] of progress.watch.views)
       if (isLeader === true) faults.leaderWatch.onSample(node, { role: 'leader', term });
+  }
+
+  private leaveTail(count = 0): void {
+    const { leader, groups } = this;
+    if (count > 0 && groups.absent.includes(leader) && !groups.isDown(leader))
+      this.record(roundEvents.tail, { at: leader, writes: this.backlogs.leaveTail(leader, count) });
+  }
+
+  private *writeBacklog(count = 0): Waits {
+    const writes = yield* this.backlogs.write(this.leader, count);
+    if (writes > 0) this.record(roundEvents.backlog, { at: this.leader, writes });
   }
 
   private changeMembers(count = 0): void {
@@ -302,6 +337,10 @@ export class RoundsDirector implements Director {
   private responses(invocations: readonly (Op | undefined)[], limit: number): Waits {
     const areComplete = (): boolean => !invocations.some((one) => this.operations.isOpen(one));
     return this.run.progress.watch.until(areComplete, this.ms(limit));
+  }
+
+  private record(f: string, value: NemesisEvent['value']): void {
+    this.run.clients.recordNemesis({ f, value }, this.run.port.nowNs);
   }
 
   private ms(multiple: number): number {

@@ -20,6 +20,7 @@ function subjectOf(given: Partial<CampaignOptions>) {
 }
 
 describe('laggards', () => {
+  const out = temporaryFolder();
   const variants: Partial<CampaignOptions>[] = [
     ...models.map(({ name }) => ({ model: name })),
     { set: ['proxy=on'] },
@@ -40,7 +41,7 @@ describe('laggards', () => {
 
   it('bring the absent nodes back to a bare majority, and tell what they missed', () => {
     const { history } = simulatePlan(planTrial(subjectOf({ nodes: 5 }).campaign, 1));
-    const [away, back] = history
+    const [, away, back] = history
       .filter(({ f }) => f === roundEvents.start)
       .map(({ value }) => fieldsOf(value));
     const [absent, group] = [away!['absent'], back!['group']] as string[][];
@@ -59,12 +60,18 @@ describe('laggards', () => {
     assert.equal((await record(subject, stored.scenario)).trial.hash, hash);
   });
 
-  it('shrink to the lapse that a failure needs', async () => {
+  it('shrink to the rounds that a failure needs', async () => {
     const subject = subjectOf({ bug: 'ack-before-commit', nodes: 3 });
 
     const scenario = await shrinkSeed(subject, 1, { attempts: 30, steps: Infinity });
-    assert(scenario.lapses!.length < 3);
+    assert(scenario.rounds!.length < 5);
     assert.notEqual((await record(subject, scenario)).trial.kind, null);
+  });
+
+  it('fail again from a scenario that was stored with lapses', async () => {
+    const replay = 'test/harness/campaign/released/lapses.json';
+    const result = await simulate({ replay, exact: true, out: out() });
+    assert.deepEqual([result.replay?.outcome, result.failures[0]?.kind], ['present', 'linearizable']);
   });
 
   it('take a turn of rounds, and leave every other seed its profile', () => {
@@ -77,7 +84,6 @@ describe('laggards', () => {
   });
 
   describe('of a Raft with snapshots', () => {
-    const out = temporaryFolder();
     const run = (env: object, seeds: number, shrink = false, more: SimOptions = {}) =>
       simulate({
         ...more,
