@@ -61,7 +61,6 @@ export class TestExcerpt {
 
   private spelledOut(step: Step): readonly Step[] {
     const { cast, clients, statement } = this;
-    if ('ask' in step && step.isOfLog === true && step.expect === 'anything') return [];
     if ('sweep' in step) return step.sweep;
     if (!('withoutEachNode' in step)) return [step];
     return stepsOfTurns(step, cast.length, clients.hasLeader, statement.data === 'log');
