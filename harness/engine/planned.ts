@@ -5,7 +5,6 @@ import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { withoutSteps } from '../directed/omissions.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
 import { absencesMaxMs } from '../run/absences/absences.ts';
-import { holdMaxMs } from '../run/leader/failoverHold.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
@@ -21,7 +20,7 @@ export function deadlineMsOf({ target, description, config, workload }: Plan): n
   // Both healing and recovery may wait for a node to start.
   const restartsMs = 2 * (target.startupMs ?? 0) + rejoinMsOf({ target, config });
   const endingMs = graceMs * stretchOf(description.pace.value);
-  const mainMs = config.timeLimitSeconds * 1000 + holdMaxMs(config.schedule) + absencesMaxMs(config);
+  const mainMs = config.timeLimitSeconds * 1000 + absencesMaxMs(config);
   return mainMs + endingMs + settleMs + restartsMs + (workload.finalMs ?? 0);
 }
 

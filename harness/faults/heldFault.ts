@@ -1,10 +1,10 @@
 /**
  * A held fault keeps a node away until the others serve, however long the system's timeouts are. Its entry starts at the time
- * limit, and its duration is only a limit.
+ * limit, and its duration is only a limit. harness/run/absences executes it.
  *
- * - With the parameter `eachNode`, every node has a turn. harness/run/absences executes it.
+ * - With the parameter `eachNode`, every node has a turn.
  * - With `outlastsLeaderMs`, only the leader is removed, and returns that long after it was replaced. That is for systems whose
- *   nodes have roles. harness/run/leader/failoverHold.ts executes it.
+ *   nodes have roles.
  */
 import type { RunConfig } from '../contract/config.ts';
 import { holdLimitSeconds } from '../contract/failover.ts';

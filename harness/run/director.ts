@@ -6,6 +6,7 @@ import type { Op } from '../contract/event.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { BreakpointReport, FirstWrite } from '../contract/runtime.ts';
+import type { ActiveFault } from '../contract/runView.ts';
 import type { Invocation } from '../generator/generator.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
@@ -59,6 +60,7 @@ export interface DirectedFaults {
   readonly isBusy: boolean;
   /** Until when it is worth waiting for the nodes that are restarting; in the past if there is none. */
   readonly restartsDueNs: number;
+  readonly active: readonly ActiveFault[];
   /** The nodes that failed to start. */
   readonly down: readonly NodeId[];
   /** The nodes that a fault may name now, including proxies. */

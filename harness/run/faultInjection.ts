@@ -19,7 +19,7 @@ import type { TrapReport } from '../contract/trap.ts';
 import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
 import { exitWarning, problemWarning } from '../faults/faultReports.ts';
 import { losesMemory } from '../faults/intervals.ts';
-import { holdsLeader, isHeld } from '../faults/heldFault.ts';
+import { isHeld } from '../faults/heldFault.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
 import { openingMsOf } from '../faults/schedule.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
@@ -27,7 +27,6 @@ import { isTriggered, TriggeredFaults } from '../faults/triggered.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import { Batches, type Performed } from './batches.ts';
 import type { DirectedFaults } from './director.ts';
-import { FailoverHold } from './leader/failoverHold.ts';
 import { LeaderWatch, type LeaderWatchOptions, type RouteTrust } from './leader/leaderWatch.ts';
 import { MemberChanges } from './memberChanges.ts';
 import type { RunnerOptions, RunTimings } from './runnerOptions.ts';
@@ -60,13 +59,10 @@ export class FaultInjection implements DirectedFaults {
   readonly leaderWatch: LeaderWatch;
   readonly warnings: Phrase[] = [];
   private readonly parts: Parts;
-  private readonly options: RunnerOptions;
   private readonly nemesis: Nemesis;
   private readonly changes: MemberChanges | null;
   /** Null if the schedule has no traps, and once the cluster is being healed. */
   private triggered: TriggeredFaults | null;
-  /** Null if the schedule has no held fault, and once the cluster is being healed. */
-  private hold: FailoverHold | null;
   private readonly batches: Batches;
   private readonly failedStarts = new FailedStarts();
   private knownNodes: readonly NodeId[];
@@ -85,7 +81,6 @@ export class FaultInjection implements DirectedFaults {
     const ownRequests = fronts.length === 0 ? options.membership : undefined;
     const membership = memberHooks ? hookRequests : (ownRequests ?? null);
     this.parts = parts;
-    this.options = options;
     this.knownNodes = nodes;
     this.isBeforeFirstWrite = openingMsOf(schedule) !== undefined;
     const timed = schedule.filter((entry) => !isTriggered(entry) && !isHeld(entry) && !isOfSituation(entry));
@@ -94,7 +89,6 @@ export class FaultInjection implements DirectedFaults {
       trust: trustOf(options),
       isSampled: options.state?.raft !== undefined && options.sampling !== undefined,
       assumed: options.leader,
-      acceptsCorrections: options.isLive === true,
       nodes: () => (fronts.length === 0 ? this.nodes : this.nodes.filter((node) => !fronts.includes(node))),
       profile,
       pollMs: timings.leaderPollMs,
@@ -103,13 +97,7 @@ export class FaultInjection implements DirectedFaults {
       // A fault that targets the leader may be waiting for this.
       onChange: () => port.timers.set('nemesis', port.nowNs),
       onStatus: parts.onStatus,
-      onTakeover: () =>
-        this.hold?.onLeaderChange(
-          this.active.map(({ fault }) => fault),
-          this.nowMs,
-        ),
     });
-    this.hold = schedule.some(holdsLeader) ? this.createHold() : null;
     const nemesis = new Nemesis({
       nodes,
       knowledge: this.leaderWatch,
@@ -133,31 +121,6 @@ export class FaultInjection implements DirectedFaults {
     this.changes =
       membership &&
       new MemberChanges({ membership, nemesis, requests, follow, hookMs: memberHooks?.limitMs });
-  }
-
-  private createHold(): FailoverHold {
-    const { config, description } = this.options;
-    return new FailoverHold({
-      entries: config.schedule.filter(holdsLeader),
-      roles: description.roster.roles,
-      leaders: this.leaderWatch,
-      start: (entry, nowMs) => this.follow(this.nemesis.startSoon([entry], nowMs, this.leaderTarget)),
-      endAt: (id, endMs) => {
-        this.nemesis.endAt(id, endMs);
-        this.planNemesis();
-      },
-      record: (outcome) => this.record({ f: 'failover', value: { outcome } }),
-    });
-  }
-
-  /** In whole milliseconds, which round-trip through the timers' nanoseconds. */
-  private get nowMs(): number {
-    return Math.round(this.parts.port.elapsedMs());
-  }
-
-  /** Call it from the time limit on. Returns when to ask again, or null if no held fault prolongs the run. */
-  holdUntilMs(): number | null {
-    return this.hold?.untilMs(this.nowMs) ?? null;
   }
 
   /** The current nodes. */
@@ -305,7 +268,6 @@ export class FaultInjection implements DirectedFaults {
     if (this.triggered !== null) this.parts.port.setTraps([]);
     for (const event of this.triggered?.stopAll() ?? []) this.record(event);
     this.triggered = null;
-    this.hold = null;
     this.awaitMembers(membersTimeoutMs);
     this.follow(this.nemesis.heal());
   }
@@ -335,7 +297,6 @@ export class FaultInjection implements DirectedFaults {
       const lagNs = port.nowNs - (this.actingSinceNs ?? port.nowNs);
       if (event.f === 'stop-partition') this.healingLagNs = Math.max(this.healingLagNs ?? 0, lagNs);
       this.record(this.withDuration(event));
-      this.hold?.onEvent(event, this.nowMs);
     }
     if (actions.length > 0) this.batches.perform(actions);
     this.actingSinceNs = this.batches.isBusy ? (this.actingSinceNs ?? port.nowNs) : undefined;
@@ -353,7 +314,7 @@ export class FaultInjection implements DirectedFaults {
    * that, and messages cross a partition as soon as its first link is open again.
    */
   private withDuration(event: NemesisEvent): NemesisEvent {
-    if (this.options.isLive !== true || this.actingSinceNs === undefined) return event;
+    if (this.actingSinceNs === undefined) return event;
     const isCrash = this.active.some(({ fault }) => event.f === `start-${fault}` && losesMemory(fault));
     if (!isCrash && event.f !== 'stop-partition') return event;
     const tookMs = Math.round((this.parts.port.nowNs - this.actingSinceNs) / 1e6);

@@ -10,7 +10,7 @@ import { testsReferenceModel } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
 import { stretchOf } from '../contract/pace.ts';
 import type { FirstWrite } from '../contract/runtime.ts';
-import { isOfAbsences } from '../faults/heldFault.ts';
+import { isHeld } from '../faults/heldFault.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
 import { Absences } from './absences/absences.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
@@ -98,7 +98,7 @@ export class RunParts implements DirectedRun {
     this.recovery = this.createRecovery();
     this.director = options.lead?.(this);
     const situations = config.schedule.some(isOfSituation) ? new SituationPlayer(this, options) : undefined;
-    this.absences = config.schedule.some(isOfAbsences) ? new Absences(this, options) : undefined;
+    this.absences = config.schedule.some(isHeld) ? new Absences(this, options) : undefined;
     this.scripts = [situations, this.absences].filter((script) => script !== undefined);
     this.overtime = overtimeMs === undefined || this.director ? undefined : new Overtime(config, overtimeMs);
     this.states = this.watchStates();

@@ -189,10 +189,9 @@ export class Runner implements Run {
 
   /** Handles the deadline of the current phase. */
   private onPhaseEnd(): void {
-    const { port, clients, faults, absences, overtime } = this.parts;
+    const { port, clients, absences, overtime } = this.parts;
     if (this.phase === 'faults') {
-      const heldUntilMs = faults.holdUntilMs() ?? absences?.holdUntilMs();
-      const untilMs = heldUntilMs ?? overtime?.untilMs(port.elapsedMs()) ?? null;
+      const untilMs = absences?.holdUntilMs() ?? overtime?.untilMs(port.elapsedMs()) ?? null;
       return untilMs === null ? this.heal() : port.timers.set('phase', port.atMs(untilMs));
     }
     if (this.phase === 'recovery') this.recoveryOverdue = true;

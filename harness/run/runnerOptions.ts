@@ -40,12 +40,7 @@ export interface RunnerOptions {
   readonly awaitsCatchUp?: boolean | undefined;
   /** Whether the workload's edge cases follow the final reads. Never in a graded run: no rubric's statement defines them. */
   readonly asksEdgeCases?: boolean | undefined;
-  /**
-   * Set on real processes. A stored scenario must keep its run, so the simulator does without these:
-   * - the history says how each situation ended, and how long some faults took to start or stop;
-   * - a situation waits for its turn until it can arise;
-   * - a node's status may correct the leader that it named for a term.
-   */
+  /** Set on real processes, where one run stands alone and waiting costs real time. */
   readonly isLive?: boolean;
   /** Set if the simulated network of a user's program delays no message for long, unless a fault does. */
   readonly hasSteadyNetwork?: boolean;

@@ -20,8 +20,8 @@ import { play } from '../harness/run/situations/play.ts';
 import { decoded } from './outline.ts';
 import { syntheticRun } from './syntheticRun.ts';
 
-function played(settings: RunSettings, isLive = true): ReportInput {
-  const { config, history, plan, recorded } = play({ rate: 30, nodes: 3, ...settings }, undefined, isLive);
+function played(settings: RunSettings): ReportInput {
+  const { config, history, plan, recorded } = play({ rate: 30, nodes: 3, ...settings }, undefined, true);
   const spec = specOfWorkload(plan.workload);
   return { config, history, results: resultsOf(plan, recorded), spec, environment: {} };
 }
@@ -79,8 +79,9 @@ describe('the header of a pass', () => {
     }
   });
 
-  it('tells the situations of a simulated run by their faults', () => {
-    assert.match(headerOf(played({}, false)), /<b>full restart<\/b>: all nodes lost power</);
+  it('tells the situations by their faults if the history does not say how they ended', () => {
+    const history = raft.history.filter(({ f }) => f !== 'situation-ended');
+    assert.match(headerOf({ ...raft, history }), /<b>full restart<\/b>: all nodes lost power</);
   });
 
   it('shows who led even without states', () => {

@@ -5,6 +5,8 @@
  *   time limit |== n1 away ====== the others serve ==|-- n1 returns --|== n2 away ==|-- n2 returns --| … heal
  *
  * Some writes wait at the absent node until it is back. A leader that was replaced meanwhile may acknowledge them only then.
+ *
+ * A system whose nodes have roles has said which it can do without. There only the leader has a turn, until it is replaced.
  */
 import type { NodeId } from '../../base/ids.ts';
 import { createPrng } from '../../base/prng.ts';
@@ -12,16 +14,16 @@ import { waitingWritesMax } from '../../client/waitingWrites.ts';
 import { absenceEvent, absenceLimits, type Absence } from '../../contract/absence.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
-import { decodeFaultEvent } from '../../contract/faultEvent.ts';
+import { decodeFaultEvent, type HoldOutcome } from '../../contract/faultEvent.ts';
 import { ordinaryPace } from '../../contract/pace.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
-import { isOfAbsences } from '../../faults/heldFault.ts';
+import { holdsLeader, isHeld, isOfAbsences } from '../../faults/heldFault.ts';
 import type { DirectedRun } from '../director.ts';
 import { FaultSteps, type StartedFault } from '../faultSteps.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
 import { Reactions } from '../situations/reactions.ts';
-import { Stage } from '../situations/stage.ts';
+import { Stage, type Aim } from '../situations/stage.ts';
 import { waitUntil, type Waits } from '../waits.ts';
 
 /** How often a run that is past its time limit asks whether they are over. */
@@ -36,7 +38,7 @@ const turnOverheadMs = 600_000;
 
 /** How far they may prolong a run. It only has to stop one that hangs. */
 export function absencesMaxMs({ schedule, nodes }: RunConfig): number {
-  const turnsMs = schedule.filter(isOfAbsences).map(({ durationMs }) => durationMs + turnOverheadMs);
+  const turnsMs = schedule.filter(isHeld).map(({ durationMs }) => durationMs + turnOverheadMs);
   return nodes * turnsMs.reduce((sum, ms) => sum + ms, 0);
 }
 
@@ -50,18 +52,26 @@ export class Absences {
   /** The longest that the others have needed before they served. */
   private longestMs = 0;
   private vain = 0;
-  private hasFaultFailed = false;
+  /** How the latest attempt to start a fault ended. Undefined from the start of a turn until its fault has one. */
+  private attempt: ReturnType<typeof attemptOf>;
+  /** The faults under which the leader was replaced, with no other fault active. */
+  private readonly exercised = new Set<string>();
+  private leaderChanges = 0;
 
   constructor(run: DirectedRun, options: RunnerOptions) {
     this.run = run;
     this.options = options;
     this.steps = new FaultSteps(run);
     this.reactions = new Reactions({ ...options, run, mayFailOver: true, isDelayed: () => false });
-    this.script = this.playAll(options.config.schedule.filter(isOfAbsences));
+    this.script = this.playAll(options.config.schedule.filter(isHeld));
   }
 
   /** Takes every step that is possible now. Returns when to call again if nothing happens earlier. */
   advance(): number | null {
+    const { active, leaderWatch } = this.run.faults;
+    if (leaderWatch.changes > this.leaderChanges && new Set(active.map(({ fault }) => fault)).size === 1)
+      this.exercised.add(active[0]!.fault);
+    this.leaderChanges = leaderWatch.changes;
     return this.script.next().value?.untilNs ?? null;
   }
 
@@ -72,7 +82,7 @@ export class Absences {
 
   observe(op: Op): void {
     if (op.process !== 'nemesis') this.reactions.observe(op);
-    else if (attemptOf(decodeFaultEvent(op))?.failure !== undefined) this.hasFaultFailed = true;
+    else this.attempt = attemptOf(decodeFaultEvent(op)) ?? this.attempt;
   }
 
   /** The run is about to heal, perhaps in the middle of a turn. */
@@ -80,10 +90,13 @@ export class Absences {
     this.run.clients.endWaiting(this.run.port.nowNs);
   }
 
-  private *playAll(entries: readonly ScheduleEntry[]): Waits {
+  private *playAll(held: readonly ScheduleEntry[]): Waits {
     const { port } = this.run;
     const { config, description } = this.options;
-    const [first, ...further] = entries.filter(({ atMs }) => atMs <= config.timeLimitSeconds * 1000);
+    const limitMs = config.timeLimitSeconds * 1000;
+    // A shorter time limit cuts off these entries of a saved schedule, like any others.
+    const entries = held.filter(({ atMs }) => atMs <= limitMs);
+    const [first, ...further] = entries.filter(isOfAbsences);
     if (first !== undefined) {
       yield* waitUntil(port, () => false, port.atMs(first.atMs));
       yield* this.playRound(first);
@@ -94,13 +107,53 @@ export class Absences {
       );
       if (this.longestMs > 1000 * allowedSeconds) for (const entry of further) yield* this.playRound(entry);
     }
+    if (entries.some(holdsLeader)) {
+      yield* waitUntil(port, () => false, port.atMs(limitMs));
+      yield* this.playLeader(entries.filter(holdsLeader));
+    }
     this.isDone = true;
   }
 
-  private *playRound(entry: ScheduleEntry): Waits {
+  /** Uses the first of these entries that can reach the leader, unless its fault has already caused a failover. */
+  private *playLeader(entries: readonly ScheduleEntry[]): Waits {
+    const { clients, port, faults } = this.run;
+    const { leaderWatch } = faults;
+    const record = (outcome: HoldOutcome): void =>
+      clients.recordNemesis({ f: 'failover', value: { outcome } }, port.nowNs);
+    if (!leaderWatch.observed.isKnown) return;
+    const entry = entries.find((one) => this.reachesLeader(one));
+    if (entry === undefined) return record('out-of-reach');
+    if (this.exercised.has(entry.fault)) return;
+    yield* waitUntil(port, () => !this.steps.isStarting, faults.restartsDueNs);
+    const stage = this.stageOf(entry);
+    const away = yield* this.takeAway(stage, entry, {});
+    if (away === undefined) return;
+    const [sinceMs, changes] = [port.elapsedMs(), leaderWatch.changes];
+    yield* waitUntil(port, () => leaderWatch.changes > changes, port.inMs(entry.durationMs));
+    const isReplaced = leaderWatch.changes > changes;
+    if (isReplaced) yield* waitUntil(port, () => false, port.inMs(Number(entry.params['outlastsLeaderMs'])));
+    yield* stage.stop(away);
+    record(isReplaced ? 'replaced' : 'kept');
+    // The old leader gets as long to return as it was away.
+    const returnMs = Math.min(Math.round(port.elapsedMs() - sinceMs), absenceLimits.returnMs);
+    yield* waitUntil(port, () => false, port.inMs(returnMs));
+  }
+
+  private reachesLeader({ params: { role } }: ScheduleEntry): boolean {
+    const { target } = this.run.faults.leaderWatch;
+    if (typeof role !== 'string' || target === null) return true;
+    return this.options.description.roster.roles[role]?.includes(target) === true;
+  }
+
+  private stageOf(entry: ScheduleEntry): Stage {
     const { run, steps, reactions } = this;
     const prng = createPrng(this.options.config.seed).fork(`absences-${entry.id}`);
-    const stage = new Stage({ run, steps, reactions, entries: [entry], prng });
+    return new Stage({ run, steps, reactions, entries: [entry], prng });
+  }
+
+  private *playRound(entry: ScheduleEntry): Waits {
+    const { run, steps } = this;
+    const stage = this.stageOf(entry);
     // The likely leader goes first. Its absence shows how long the timers are that the others' should outlast.
     for (const node of [stage.leader, ...stage.except(stage.leader)]) {
       yield* waitUntil(run.port, () => !steps.isStarting, run.faults.restartsDueNs);
@@ -121,7 +174,6 @@ export class Absences {
     const { clients, port } = this.run;
     const isWorthWaiting = this.vain < vainMax && !this.isKnownToBeVain(node);
     const limitMs = isWorthWaiting ? entry.durationMs : Math.min(entry.durationMs, absenceLimits.shortMs);
-    this.hasFaultFailed = false;
     // Later writes to the same keys would cover one that is acknowledged and lost.
     let restsLeft = 0;
     const restKeys = (): void => {
@@ -129,11 +181,8 @@ export class Absences {
     };
     // A write that is sent while the fault starts has to wait too.
     clients.startWaiting(node, entry.durationMs + turnOverheadMs, restKeys);
-    const away = yield* stage.start([entry.fault], { nodes: [node] });
-    if (away === undefined || this.hasFaultFailed) {
-      clients.endWaiting(port.nowNs);
-      return yield* stage.stop(away);
-    }
+    const away = yield* this.takeAway(stage, entry, { nodes: [node] });
+    if (away === undefined) return clients.endWaiting(port.nowNs);
     const sinceMs = port.elapsedMs();
     stage.restKeys();
     restsLeft = waitingWritesMax;
@@ -144,6 +193,17 @@ export class Absences {
     const absence: Absence = { node, awayMs, servedMs, ...(!this.canAskOthers(node) && { isUnasked: true }) };
     clients.recordNemesis({ f: absenceEvent, value: absence }, port.nowNs);
     yield* this.awaitReturn(stage, servedMs ?? awayMs);
+  }
+
+  /** Returns undefined if the fault had no target, or failed. One that aims at the leader may first wait for an election. */
+  private *takeAway(stage: Stage, { fault }: ScheduleEntry, aim: Aim): Waits<StartedFault | undefined> {
+    this.attempt = undefined;
+    const away = yield* stage.start([fault], aim);
+    if (away === undefined) return undefined;
+    yield* waitUntil(this.run.port, () => this.attempt !== undefined);
+    if (this.attempt!.failure === undefined) return away;
+    yield* stage.stop(away);
+    return undefined;
   }
 
   /** Returns how long the others needed to accept a write, or null if they accepted none. */

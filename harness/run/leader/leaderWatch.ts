@@ -41,8 +41,6 @@ export interface LeaderWatchOptions {
   /** The polling interval when no fault needs the leader. */
   readonly pollMs: number;
   readonly trust: RouteTrust;
-  /** Whether a status may name another leader for the same term. Not in the simulator, whose stored runs aim without that. */
-  readonly acceptsCorrections?: boolean;
   /** Whether `onSample` will be called. */
   readonly isSampled: boolean;
   /** The node that the program is told to make its first leader. */
@@ -52,8 +50,6 @@ export interface LeaderWatchOptions {
   readonly wantedNs: () => number;
   /** Called when the target changes. */
   readonly onChange?: () => void;
-  /** Called when another node is seen to have taken over. */
-  readonly onTakeover?: () => void;
   /** Called with each answer to a poll. */
   readonly onStatus?: (node: NodeId, named: NamedLeader) => void;
 }
@@ -278,7 +274,7 @@ export class LeaderWatch {
   private onNamed(polled: NodeId, node: NodeId, term: number | undefined): void {
     const { stated, statedTerm } = this;
     const isRetracted = polled === this.statedBy && node !== stated && term === statedTerm;
-    if (isRetracted && this.options.acceptsCorrections === true) this.isDisowned = true;
+    if (isRetracted) this.isDisowned = true;
     this.claim(node, term);
     if (this.statedTerm !== statedTerm) this.statedBy = polled;
   }
@@ -311,15 +307,8 @@ export class LeaderWatch {
     this.announce();
   }
 
-  private countChanges(): void {
-    const changes = Math.max(this.changesByTerm, this.byStatus.changes, this.byWrites.changes);
-    if (changes === this.changes) return;
-    this.changes = changes;
-    this.options.onTakeover?.();
-  }
-
   private announce(): void {
-    this.countChanges();
+    this.changes = Math.max(this.changesByTerm, this.byStatus.changes, this.byWrites.changes);
     const { target } = this;
     if (target === this.announced) return;
     this.announced = target;

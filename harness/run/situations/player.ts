@@ -99,7 +99,6 @@ export class SituationPlayer {
   }
 
   private canArise({ situation }: Turn): boolean {
-    if (this.options.isLive !== true) return true;
     const { faults, progress, port } = this.run;
     const { target } = faults.leaderWatch;
     const leaderLog = target === null ? undefined : progress.watch.views.get(target)?.log;
@@ -126,9 +125,8 @@ export class SituationPlayer {
     this.record?.onPlayed(hasArisen);
   }
 
-  private startRecord(name: SituationName): TurnRecord | undefined {
-    const { config, workload, isLive = false } = this.options;
-    if (!isLive) return undefined;
+  private startRecord(name: SituationName): TurnRecord {
+    const { config, workload } = this.options;
     return new TurnRecord({
       name,
       clock: this.run.port,

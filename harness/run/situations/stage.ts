@@ -21,7 +21,7 @@ export interface StageOptions {
 /** The parameters of a fault that list nodes. */
 const nodeLists = ['nodes', 'from', 'to'] as const;
 
-type Aim = ScheduleEntry['params'] & Partial<Record<(typeof nodeLists)[number], readonly NodeId[]>>;
+export type Aim = ScheduleEntry['params'] & Partial<Record<(typeof nodeLists)[number], readonly NodeId[]>>;
 
 export class Stage {
   readonly prng: Prng;

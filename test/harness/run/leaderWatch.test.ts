@@ -23,7 +23,6 @@ function watch(
     assumed,
     trust,
     isSampled: false,
-    acceptsCorrections: true,
     requests: cluster.requests,
     wantedNs: () => wantedNs,
     onChange: () => told.push(leaders.leader),

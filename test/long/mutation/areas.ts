@@ -33,8 +33,8 @@ export const areas: readonly Area[] = [
   },
   {
     name: 'held fault',
-    sources: ['harness/run/leader/failoverHold.ts'],
-    tests: ['test/harness/run/failoverHold.test.ts'],
+    sources: ['harness/run/absences/absences.ts'],
+    tests: ['test/harness/run/absences/leader.test.ts'],
   },
   {
     name: 'scoring',

@@ -151,11 +151,10 @@ describe('the story of a default run', () => {
     assert.ok(results.faults.flaky.injected > 0);
   });
 
-  it('adds nothing to a simulated history, whose hash must stay', () => {
+  it('is in a simulated history too', () => {
     const { history } = play({ rate: 60 }, 'full-restart');
-    assert.doesNotMatch(JSON.stringify(history), /situation-ended|tookMs/);
     const [span] = situationSpans(history);
-    assert.deepEqual([span.name, span.events.at(-1).f], ['full-restart', 'situation-arose']);
+    assert.deepEqual([span.name, span.events.at(-1).f], ['full-restart', 'situation-ended']);
   });
 });
 
