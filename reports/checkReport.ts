@@ -123,6 +123,7 @@ function resultsOf({
       impliedBy: Object.fromEntries(impliedBy),
     },
     checkers: Object.fromEntries(withCodedAnomalies(outcome)),
+    deciding: outcome.deciding,
     operations: outcomesOf(history),
     warnings,
     ...account,

@@ -344,6 +344,32 @@ const doesIo =
   /^(nodes\/host|harness\/(wire|runtime\/[^/]+|guests|targets|engine|check|campaign(?!\/(?:trials|session))|init|store|bench|selfbench|playground\/browser|build|cli))\/|^harness\/(workerMain|runtime\/(platform|temporaryFolder)|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/(contentHash|missingPackages)|toolchain\/(identify|toolchain)|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
+/** The files that read what earlier releases stored, by format. */
+const readers = [
+  // Run folders and their histories.
+  'harness/store/upgrade.ts',
+  'harness/store/recorded.ts',
+  'harness/check/earlierRefusals.ts',
+  'harness/contract/faultEvent.ts',
+  'harness/contract/operationError.ts',
+  // Stored sentences.
+  'harness/contract/messages/stored.ts',
+  'harness/contract/messages/areas/retired.ts',
+  // Scenarios and shards.
+  'harness/campaign/stored/scenarioFile.ts',
+  'harness/campaign/stored/origin.ts',
+  'harness/campaign/stored/shardTrial.ts',
+  'harness/campaign/replay/outcome.ts',
+  // Gradebooks, benchmarks and manifests.
+  'harness/grading/exports/upgrade.ts',
+  'harness/bench/upgrade.ts',
+  'harness/targets/submission/earlierHandouts.ts',
+];
+
+/** The releases and revisions in these files are those of etcd, Jepsen, DBCop and programming languages. */
+const aboutOtherSoftware =
+  /^harness\/(history\/|specs\/|verdict\/minimalSources|targets\/database\/|grading\/toolchain\/|init\/replay\/shapes|cli\/listEs)/;
+
 describe('the tree is tidy', () => {
   it('imports point one way', () => {
     const wrong = files.flatMap((file) => {
@@ -394,6 +420,16 @@ describe('the tree is tidy', () => {
     const long = files.filter((file) => textOf(file).split('\n').length > 500);
     const undocumented = files.filter((file) => !/^(\/\*\*|\/\/|#!)/.test(textOf(file)));
     assert.deepEqual({ long, silent: undocumented }, { long: [], silent: [] });
+  });
+
+  it('only readers mention a revision or an earlier release', () => {
+    const mention =
+      /\b(earlier|older|previous)[\s*/]+(releases?|gradebooks? (have|had))\b|\bolder (results|gradebooks?|files?|journals?)\b|\b(in|of|from|until|before|since|release) [01]\.[012]\.0\b|\b(files|journals?) (that predates?|from before|from when)|legacy(Hash| hash| default)|isLegacy|\brevisions?\b/i;
+    const mentioning = files.filter((file) => !aboutOtherSoftware.test(file) && mention.test(textOf(file)));
+    assert.deepEqual(
+      mentioning.filter((file) => !readers.includes(file)),
+      [],
+    );
   });
 
   it('there are no leftover markers, and no vague file names', () => {

@@ -3,7 +3,6 @@ import { relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
 import { flagArgs } from '../text/flags.ts';
 import { shellCommand } from '../text/shellQuote.ts';
-import { networkNamed, regionsOf } from '../latency/networks.ts';
 import { joined, message } from '../contract/messages/index.ts';
 
 /** The flags of `bench`. Plain JSON, because the journal stores it. */
@@ -46,22 +45,10 @@ export interface BenchConfig {
   readonly failureProbability?: number;
   readonly full?: boolean;
   readonly seed: number;
-  /**
-   * Not a flag. Set for a journal or baseline that predates the two default grids: it measured only ABD, in the long
-   * form.
-   */
-  readonly isLegacy?: true;
 }
 
 /** Nodes fill the regions in the network's order, any of them may lead, and clients are next to the nodes. */
 export const inTurnPlacement = 'in-turn';
-
-/** For continuing, or comparing with, a benchmark that had no search. A placement that the user chose is kept. */
-export function withoutSearch(config: BenchConfig): BenchConfig {
-  const { latency, placement, leader } = config;
-  const hasRegions = latency !== undefined && regionsOf(networkNamed(latency)).length > 0;
-  return hasRegions && !placement && !leader ? { ...config, placement: [inTurnPlacement] } : config;
-}
 
 /** In command-line order. */
 const flags: readonly (keyof BenchConfig)[] = [

@@ -12,7 +12,7 @@ import type {
   Tolerance,
 } from '../contract/bench.ts';
 import { csvLine, plainText } from '../text/spreadsheet.ts';
-import { defaultFailureProbability, unavailability, yearSeconds } from '../decision/availability.ts';
+import { unavailability, yearSeconds } from '../decision/availability.ts';
 
 type Cell = string | number | null | undefined;
 type Row = ReadonlyMap<string, Cell>;
@@ -20,7 +20,7 @@ type Row = ReadonlyMap<string, Cell>;
 /** Spreadsheets need a byte order mark to detect UTF-8. */
 const byteOrderMark = '\ufeff';
 
-export function benchCsv({ subjects, failureProbability = defaultFailureProbability }: BenchResults): string {
+export function benchCsv({ subjects, failureProbability }: BenchResults): string {
   const rows = subjects.flatMap((results) => rowsOf(results, failureProbability));
   const names = [...new Set(rows.flatMap((row) => [...row.keys()]))];
   const text = [names, ...rows.map((row) => names.map((name) => row.get(name)))]
@@ -140,11 +140,11 @@ function cellsOfSubject({
       [`${failure}: reads sent`, available.samples?.read],
       [`${failure}: writes sent`, available.samples?.write],
       [`${failure}: recovered after ms`, recoveredMs],
-      [`${failure}: reads answered in the steady state`, steady?.read],
-      [`${failure}: writes answered in the steady state`, steady?.write],
+      [`${failure}: reads answered in the steady state`, steady.read],
+      [`${failure}: writes answered in the steady state`, steady.write],
       [
         `${failure}: interrupted for ms`,
-        steady?.stopped.length === 2 || available.all === null ? null : steady?.afterMs,
+        steady.stopped.length === 2 || available.all === null ? null : steady.afterMs,
       ],
     ]),
     ...(overhead ? cellsOfOverhead(overhead) : []),

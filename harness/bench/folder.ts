@@ -18,21 +18,11 @@ import { join, resolve } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import { newFolder, writeAtomically, recoverLines } from '../store/runFolder.ts';
 import { message } from '../contract/messages/index.ts';
-import { withoutSearch, type BenchConfig } from './config.ts';
+import type { BenchConfig } from './config.ts';
+import { upgradeJournal, type JournalEntry, type JournalHeader } from './upgrade.ts';
 
 const journalName = 'journal.jsonl';
 const latestName = 'latest-bench';
-
-interface JournalHeader {
-  /** In version 1, the same flags selected one quorum grid and the long form. Until version 3, nodes were placed in turn. */
-  readonly version: 1 | 2 | 3;
-  readonly question: BenchConfig;
-}
-
-interface JournalEntry {
-  readonly step: string;
-  readonly result: unknown;
-}
 
 export class BenchFolder {
   readonly path: string;
@@ -64,10 +54,8 @@ export class BenchFolder {
         message('bench-nothing-to-resume', { out: resolve(out), journalName, latestName }),
       );
     const path = realpathSync(candidate);
-    const { head, entries } = readJournal(join(path, journalName));
-    const asked = head.version < 3 ? withoutSearch(head.question) : head.question;
-    const config: BenchConfig = head.version === 1 ? { ...asked, isLegacy: true } : asked;
-    return new BenchFolder(path, config, new Map(entries.map(({ step, result }) => [step, result])));
+    const { config, results } = readJournal(join(path, journalName));
+    return new BenchFolder(path, config, results);
   }
 
   get steps(): readonly string[] {
@@ -103,10 +91,7 @@ export class BenchFolder {
 }
 
 /** A step whose line is incomplete, because the benchmark was killed, is measured again. */
-function readJournal(file: string): {
-  readonly head: JournalHeader;
-  readonly entries: readonly JournalEntry[];
-} {
+function readJournal(file: string): ReturnType<typeof upgradeJournal> {
   const [head, ...entries] = recoverLines(file).map((line, at) => {
     try {
       return JSON.parse(line) as unknown;
@@ -116,5 +101,5 @@ function readJournal(file: string): {
   });
   if (![1, 2, 3].includes((head as Partial<JournalHeader> | undefined)?.version ?? 0))
     throw new UsageError(message('bench-journal-unknown', { file }));
-  return { head: head as JournalHeader, entries: entries as JournalEntry[] };
+  return upgradeJournal(head as JournalHeader, entries as JournalEntry[]);
 }

@@ -5,9 +5,7 @@ import type { Measured } from '../contract/bench.ts';
 import { HarnessError, ProgramError, UsageError } from '../contract/exit.ts';
 import { runInPool } from '../engine/workerPool.ts';
 import { watchdogReportIn } from '../guests/watchdog.ts';
-import { rarerShareOf, rareShares } from './load/mix.ts';
 import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
-import { fittedLegsOf } from '../latency/networks.ts';
 import type { BenchFolder } from './folder.ts';
 import { realSeconds, secondsOf, simSeconds, type Step } from './plan/duration.ts';
 import type { BenchPlan } from './plan/plan.ts';
@@ -68,12 +66,9 @@ async function simulateAll(plan: BenchPlan, context: MeasureContext): Promise<Ph
   const measured = new Map<string, Measured>();
   for (const { name } of subjects) {
     const stored = steps.stored<Measured>(`sim ${name}`);
-    if (stored !== undefined && isCurrent(stored, plan) && !lacksSamples(stored)) measured.set(name, stored);
+    if (stored !== undefined) measured.set(name, stored);
   }
   if (measured.size === subjects.length) return { measured, error: null };
-  // Figures from before timeouts and rates followed the network would not fit those that are still to be measured.
-  for (const [name, { timing }] of measured)
-    if (timing === undefined && !signal.aborted) measured.delete(name);
   const program = simulatedProgramOf(config);
   try {
     if (program === undefined) await simulatePending(plan, context, measured);
@@ -103,16 +98,6 @@ async function simulateAll(plan: BenchPlan, context: MeasureContext): Promise<Ph
     ? new ProgramError(withCoded({ kind: 'no-answer', explanation }))
     : new ErrorOfModel(explanation);
   return { measured: new Map(), error };
-}
-
-/** An earlier release kept the user's mix during failures, and gave 100 % to a kind of operation that it never sent. */
-function lacksSamples({ timing, loads: [load] }: Measured): boolean {
-  return timing === undefined && load !== undefined && rarerShareOf(load) < rareShares.sim;
-}
-
-/** A journal from when clients and coordinators took a fixed time has figures that would not fit the others. */
-function isCurrent({ hasFittedEnds, loads }: Measured, { network }: BenchPlan): boolean {
-  return hasFittedEnds === true || loads.length === 0 || fittedLegsOf(network) === undefined;
 }
 
 /** Adds the subjects that `measured` lacks. */

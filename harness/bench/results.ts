@@ -17,7 +17,6 @@ import { comparisonsOf } from './statistics/comparisons.ts';
 import { asReference } from './system.ts';
 import { toleranceOf } from './tolerance.ts';
 import { checkProbes } from './verdicts.ts';
-import { defaultSweeps } from './plan/setup.ts';
 import { estimateOf } from './deployment/formula.ts';
 import { protocols } from './deployment/protocols.ts';
 import { smallestClusterFor } from './deployment/smallestCluster.ts';
@@ -53,7 +52,7 @@ export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher:
   const results: BenchResults = {
     version: 1,
     seed: plan.config.seed,
-    repro: spellFor(launcher, reproOf(plan)),
+    repro: spellFor(launcher, reproCommand(plan.config)),
     effort: plan.effort.name,
     network: plan.network,
     failureProbability: plan.config.failureProbability ?? defaultFailureProbability,
@@ -68,12 +67,6 @@ export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher:
   };
   const smallestCluster = smallestClusterFor(plan, viewOf(results, {}));
   return withAnswers({ ...results, ...(smallestCluster && { smallestCluster }) });
-}
-
-/** The legacy default is now spelled with explicit sweeps. */
-export function reproOf({ config }: BenchPlan): string {
-  const sweep = [...config.sweep, ...(config.isLegacy ? defaultSweeps(config) : [])];
-  return reproCommand({ ...config, sweep });
 }
 
 function subjectResults(

@@ -8,7 +8,7 @@ import { withoutFile } from '../latency/file.ts';
 import type { Language } from '../contract/language.ts';
 import { message, withCoded } from '../contract/messages/index.ts';
 import { assess, type Assessment } from './assessment.ts';
-import { resumedConfig, withoutSearch, type BenchConfig } from './config.ts';
+import { reproCommand, resumedConfig, type BenchConfig } from './config.ts';
 import { BenchFolder } from './folder.ts';
 import { measure, secondsToMeasure } from './measure.ts';
 import { baselineFor, readBaseline } from './plan/baselineFile.ts';
@@ -16,14 +16,14 @@ import { planBench, type BenchPlan } from './plan/plan.ts';
 import { withProgramNetwork } from './plan/setup.ts';
 import { loadTarget } from './plan/targets.ts';
 import { parseThresholds } from './plan/threshold.ts';
-import { reproOf, resultsOf, writeResults, type Measurements } from './results.ts';
+import { resultsOf, writeResults, type Measurements } from './results.ts';
 import { warnOfLoad } from './runningCluster.ts';
 import { BenchSteps, type StepProgress } from './steps.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { lostRegionsMax } from './tolerance.ts';
 
 /** The flags of `bench` in camel case, and three options for the caller. */
-export interface BenchOptions extends Partial<Omit<BenchConfig, 'isLegacy'>> {
+export interface BenchOptions extends Partial<BenchConfig> {
   /** Thresholds, such as `p99>50ms`. */
   readonly failIf?: readonly string[];
   /** The bench.json of an earlier benchmark, or its folder. */
@@ -93,13 +93,10 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const resumed = resume ? BenchFolder.resume(out) : null;
   const { set = [], sweep = [], seed = randomInt(1_000_000) } = given;
   const earlier = baselinePath === undefined ? undefined : readBaseline(baselinePath);
-  // Results are comparable only if they are measured at the same rate.
-  const isLegacy = earlier !== undefined && earlier.effort === undefined;
-  const asked: BenchConfig = { ...given, set, sweep, seed, ...(isLegacy && { isLegacy }) };
-  const comparable = earlier !== undefined && earlier.search === undefined ? withoutSearch(asked) : asked;
+  const asked: BenchConfig = { ...given, set, sweep, seed };
   const config = resumed
     ? resumedConfig(resumed.config, given, resumed.path)
-    : withProgramNetwork(comparable, earlier);
+    : withProgramNetwork(earlier?.comparable(asked) ?? asked, earlier);
   if (config.sim !== true) requirePosix('a benchmark without --sim');
   const loaded = await loadTarget(config);
   const plan = planBench(config, loaded);
@@ -114,7 +111,7 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const context = { folder, jobs, signal, steps, onSimulated };
   onProgress({
     type: 'planned',
-    repro: spellFor(launcher, reproOf(plan)),
+    repro: spellFor(launcher, reproCommand(config)),
     skipped: plan.skipped,
     estimatedSeconds: secondsToMeasure(plan, context),
   });

@@ -40,7 +40,7 @@ export interface FindingOptions extends Storage {
   readonly onWarning?: (warning: Phrase) => void;
 }
 
-/** Failures of which no run was recorded. Only the shards of earlier releases have the last. */
+/** Failures of which no run was recorded. Only a stored shard has the last. */
 const unrecorded = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
 
 export function isRepeatable({ kind, isUnrepeated }: Pick<SimFailure, 'kind' | 'isUnrepeated'>): boolean {

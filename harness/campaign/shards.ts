@@ -11,6 +11,7 @@ import { anyFailures, FailureLimit, firstFailure } from './failureLimit.ts';
 import { refusalCaveatOf, withCaveat } from './fallback.ts';
 import { simResultOf, type SeedRange, type SimResult, type SimShard } from './result.ts';
 import { ProvenStalls } from './stallSearch.ts';
+import { upgradeTrial } from './stored/shardTrial.ts';
 
 type ShardResult = Required<Pick<SimResult, 'shard' | 'seedsPerMinute'>> & Coded;
 
@@ -42,7 +43,9 @@ export function readShard(file: string): ShardResult {
     throw new UsageError(`cannot read ${file}: ${messageOf(error)}`);
   }
   const [problem] = schemaProblems('sim', result);
-  if (problem === undefined && (result as SimResult).shard !== undefined) return result as ShardResult;
+  const { shard } = problem === undefined ? (result as SimResult) : {};
+  if (shard !== undefined)
+    return { ...(result as ShardResult), shard: { ...shard, trials: shard.trials.map(upgradeTrial) } };
   throw new UsageError(
     `${file} is not the output of sim --shard --json${problem === undefined ? '' : `: ${problem}`}`,
   );
@@ -78,7 +81,7 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   // A directed test runs before its seed.
   const needed =
     last === undefined ? seeds.count : last.seed - seeds.first + (last.test === undefined ? 1 : 0);
-  for (const trial of counted) tally.add(withOutcome(stalls.settle(trial)));
+  for (const trial of counted) tally.add(stalls.settle(trial));
   if (tally.seeds < needed)
     throw new UsageError(
       `${needed - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,
@@ -89,20 +92,6 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   if (needed < seeds.count) caveats.push(limit.note(seeds.count));
   const options = { ...flags, release: releaseIn(first.release) };
   return withCaveat(simResultOf(withCoded({ ...summary, caveats }), seedsPerMinute, options), fallback);
-}
-
-/** A trial in a shard. Earlier releases recorded flags in place of its outcome. */
-type StoredTrial = Omit<Trial, 'outcome'> & Partial<Pick<Trial, 'outcome'>> & { readonly seemsOutage?: true };
-
-function withOutcome(trial: StoredTrial): Trial {
-  return { ...trial, outcome: trial.outcome ?? outcomeOfFlags(trial) };
-}
-
-function outcomeOfFlags({ kind, seemsOutage, unknown, vacuous }: StoredTrial): Trial['outcome'] {
-  if (kind !== null) return 'failed';
-  if (seemsOutage === true) return 'unserved';
-  if (unknown !== null) return 'undecided';
-  return vacuous ? 'vacuous' : 'passed';
 }
 
 /** A refusal in one shard moves the whole campaign to the native guest. Throws UsageError if a shard did not run there. */

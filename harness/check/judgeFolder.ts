@@ -72,7 +72,7 @@ function accountOf({ figures, untested, situations, probes, system }: Results, f
   const stored = readResults(folder);
   const untried = untestedFaults(stored?.untriedFaults ?? []);
   return {
-    // Earlier releases kept their counts of messages only in the results.
+    // The results may hold counts that the record lacks.
     probes: { ...stored?.probes, ...probes },
     ...(system && { system }),
     ...(figures && { figures }),

@@ -68,7 +68,7 @@ export function summary(
 /** The results must have been translated. */
 export function headline(results: Results, explanation: Explanation | undefined, language: Language): string {
   const sentences = languages[language];
-  const { valid, internalFailure, gaps = [] } = results;
+  const { valid, internalFailure, gaps } = results;
   if (valid === true) return passHeadline(results, language);
   if (valid === 'unknown') return sentences.headline.unknown(gaps[0]?.text);
   if (explanation) return explanation.headline;
@@ -134,7 +134,7 @@ function explained(check: string, language: Language): string {
 /** Without a violation, the summary says what was tested and how the system behaved. */
 function measurementLines(results: Results, language: Language): string[] {
   const { valid, reasons, untested = [] } = results;
-  const gaps = (results.gaps ?? []).map(({ text }) => text);
+  const gaps = results.gaps.map(({ text }) => text);
   // The first gap is in the headline.
   const unknown =
     valid === true
@@ -219,7 +219,7 @@ function metricLines(results: Results, language: Language): string[] {
   const words = summaryWords[language];
   const { figures, checkers, valid, guarantee } = results;
   // The replies that could not be read may hide the very reads and writes that these lines count.
-  if (figures === undefined || results.gaps?.some(({ code }) => code === 'unread-replies')) return [];
+  if (figures === undefined || results.gaps.some(({ code }) => code === 'unread-replies')) return [];
   const { convergedMs, lost, staleReads } = figures;
   const { stale = 0, reads = 0 } = staleReads ?? {};
   const isLossRuledOut = lost === 0 && valid === true && guarantee.judged.includes('linearizable');

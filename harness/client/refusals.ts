@@ -147,7 +147,7 @@ export class RefusalReader {
   private meaningOf(attempt: Attempt): Denial {
     const { action, response, outcome } = attempt;
     const { code, error = null } = fieldsOf(response.body);
-    // Code that was written for release 1.0.0 may return false for anything that had no effect.
+    // A user's code may return false for anything that had no effect.
     if (callsUserCode(this.profile) && error === returnedFalse(action.kind)) {
       const declarable = this.profile.name === 'adapter' && { response: { body: { error } } };
       return { refusal: 'unmet', assumed: { refusal: 'unmet', ...declarable } };

@@ -16,11 +16,11 @@ export interface BenchResults {
   readonly seed: number;
   /** The command that reproduces it. */
   readonly repro: string;
-  /** How much was measured. Absent in files that predate the short form. */
-  readonly effort?: 'short' | 'long';
+  /** How much was measured. */
+  readonly effort: 'short' | 'long';
   readonly network: NetworkLatency;
-  /** The probability that a node is down, independently of the others. Absent in files that predate it. */
-  readonly failureProbability?: number;
+  /** The probability that a node is down, independently of the others. */
+  readonly failureProbability: number;
   /** What the answers have to meet: the flags, and across regions the defaults that the search settled on. */
   readonly requirements?: BenchRequirements;
   /** Present if nodes were placed by the search or by the user. A pruned search may have missed the best placement. */
@@ -101,7 +101,7 @@ export interface SubjectResults {
   readonly claim: { readonly guarantees: readonly Guarantee[]; readonly because: string };
   /** A user's program in virtual time, which leaves out its CPU time. It has no `capacity`. */
   readonly isSimulatedProgram?: true;
-  /** A submission on real processes. Files of earlier releases do not say. */
+  /** A submission on real processes. */
   readonly isRealProgram?: true;
   /** Absent if it cannot be computed exactly, as for a submission. */
   readonly tolerance?: Tolerance;
@@ -157,10 +157,7 @@ export interface Measured {
   readonly isLatencyOnly?: true;
   /** On real processes: the median latency without network delay. Virtual time does not model it. */
   readonly overhead?: { readonly readMs: number | null; readonly writeMs: number | null };
-  /**
-   * In virtual time, on a network from Bailis et al.: the client's hop and the coordinator's disk followed that network.
-   * Absent in files from when they took a fixed time.
-   */
+  /** In virtual time, on a network from Bailis et al.: the client's hop and the coordinator's disk followed that network. */
   readonly hasFittedEnds?: true;
   /** The median latency at the rate of real processes and with only links delayed, if `loads` had other conditions. */
   readonly onLinks?: {
@@ -168,7 +165,6 @@ export interface Measured {
     readonly writeMs: number | null;
     readonly samples?: Samples;
   };
-  /** Absent in files from before timeouts and rates followed every network. */
   readonly timing?: Timing;
   /** For a user's program that takes `r` and `w`, in virtual time. */
   readonly reference?: ReferenceFigures;
@@ -182,7 +178,7 @@ export interface Timing {
   readonly clientTimeoutMs: number;
 }
 
-/** The numbers of operations behind a pair of figures. Absent in files that predate them. */
+/** The numbers of operations behind a pair of figures. */
 export interface Samples {
   readonly read: number;
   readonly write: number;
@@ -267,10 +263,7 @@ export interface Percentiles {
   /** Null with too few samples. */
   readonly meanMs: number | null;
   /** Null for a percentile that the sample is too small to estimate. */
-  readonly at: Readonly<Record<'p50' | 'p90' | 'p99' | 'p99.9', number | null>> & {
-    /** Absent in files that predate it. */
-    readonly p95?: number | null;
-  };
+  readonly at: Readonly<Record<'p50' | 'p90' | 'p95' | 'p99' | 'p99.9', number | null>>;
   /** For plotting: ascending pairs of percentile and milliseconds, as far as the sample size allows. */
   readonly curve: readonly (readonly [percentile: number, ms: number])[];
   /** The whole histogram in microseconds, as HdrHistogram encodes it (V2, compressed, base64). */
@@ -314,8 +307,8 @@ export interface Capacity {
   readonly fasterThan?: readonly string[];
   /** Steps and repetitions that served nothing, even when tried again for longer. They are in no figure. */
   readonly failedSteps?: number;
-  /** More clients did not increase throughput. Absent in files that predate it. */
-  readonly isSaturated?: boolean;
+  /** More clients did not increase throughput. */
+  readonly isSaturated: boolean;
   readonly steps: readonly {
     readonly clients: number;
     readonly perSecond: number;
@@ -359,17 +352,16 @@ export interface FailureResults {
   readonly available: SharesWithTotal;
   /** Time until all clients were served again. Null if some were not while it lasted, such as those that were cut off. */
   readonly recoveredMs: number | null;
-  /** Absent in files that predate it. */
-  readonly steady?: SteadyState;
+  readonly steady: SteadyState;
 }
 
 /** How a system ends up while a failure lasts, for the clients of the nodes that did not fail. */
 export interface SteadyState extends Shares {
-  /** The operations that went on failing clearly more often than before the failure. */
+  /** The operations that went on failing clearly more often than before the failure. An interruption that ends is no stop. */
   readonly stopped: readonly ('reads' | 'writes')[];
   /** How long the other operations were interrupted first. */
   readonly afterMs: number;
-  /** How long the failure was kept up under load. */
+  /** How long the failure was kept up under load. 0 if this state was only estimated from the totals. */
   readonly watchedMs: number;
   /** During a partition: the shares that succeeded for the clients on the minority side. */
   readonly cutOff?: Shares;

@@ -79,7 +79,7 @@ export interface RunConfig {
   readonly schedule: readonly ScheduleEntry[];
   /** The file that the schedule was loaded from. Absent if it was generated from the seed. */
   readonly scheduleFile?: string;
-  /** Absent for leaderless systems and directed tests, and in the runs of earlier releases. */
+  /** Absent for leaderless systems and directed tests. */
   readonly failover?: FailoverDemand;
   /** The name of the directed test that was run, instead of random operations and faults. */
   readonly test?: string;

@@ -149,7 +149,7 @@ export interface GradedTrial extends Coded {
   /** The name of a directed test, `seed 7`, or `seeds 7000–7019`. */
   readonly name: string;
   readonly outcome: TrialOutcome;
-  /** Absent in older gradebooks, whose trials all ran on real processes. */
+  /** Default: `process`. */
   readonly runtime?: Runtime;
   /** For a real run that takes the place of a simulated one, and for a search that was cut short. */
   readonly whyNotSimulated?: string;
@@ -167,8 +167,6 @@ export interface GradedTrial extends Coded {
   readonly crashOutput?: string;
   /** That node only reached the simulator's limit on CPU time or memory, and might have gone on. */
   readonly isAtLimit?: true;
-  /** Only in earlier gradebooks: the test that asks for a step that failed, and that only prepared this one. */
-  readonly failedStepOf?: string;
   /** What was wrong in the history of a directed test. If the outcome is `held`, this item does not ask about that. */
   readonly symptoms?: readonly Symptom[];
   /** The level and expectations of its directed test held. Another guarantee broke, or the program did not recover after the steps. */
@@ -191,7 +189,7 @@ export interface GradedTrial extends Coded {
   readonly disturbances?: readonly Disturbance[];
   /** Found when it ended. Absent if there are none. */
   readonly doubts?: readonly Doubt[];
-  /** By language: the parts of the failure's account, apart from `why`. Earlier releases stored no kinds. */
+  /** By language: the parts of the failure's account, apart from `why`. */
   readonly advice?: Readonly<Record<string, readonly (Row & Partial<Pick<Part, 'kind'>>)[]>>;
   readonly problem?: Problem;
   /** The command that reproduces it on another machine. */
@@ -249,12 +247,12 @@ export interface ItemUnit {
 export interface ItemGrade extends Coded {
   readonly id: string;
   readonly title: Text;
-  /** Absent if the rubric has a single program, and in older gradebooks. */
+  /** Absent if the rubric has a single program. */
   readonly unit?: ItemUnit;
   readonly status: ItemStatus;
   readonly points: number;
   readonly max: number;
-  /** For a `blocked` item, the id of the item that shows why. Absent in older gradebooks. */
+  /** For a `blocked` item, the id of the item that shows why. */
   readonly blockedBy?: string;
   /** Why it lost points, in one sentence. */
   readonly why?: Text;
@@ -283,7 +281,7 @@ export interface SubmissionGrade {
   readonly rubric: RubricName;
   /** SHA-256 of the teacher's description of it, if it has one. */
   readonly descriptionHash?: string;
-  /** What its programs were built and run with. Absent in older gradebooks. */
+  /** What its programs were built and run with. */
   readonly toolchain?: readonly ToolVersion[];
   readonly score: number;
   readonly max: number;
@@ -293,7 +291,7 @@ export interface SubmissionGrade {
   readonly penalty?: Penalty;
   /** A row of decisions that may be about it was rejected, or is about other work. */
   readonly isInDoubt?: true;
-  /** What grades.csv has in the class list's column. Absent if nothing was entered, and in older gradebooks. */
+  /** What grades.csv has in the class list's column. Absent if nothing was entered. */
   readonly entered?: EnteredMark;
   /** The release that graded it, if the grade was kept from a gradebook of another release. */
   readonly release?: string;
@@ -338,7 +336,7 @@ export interface RubricName {
   readonly hash: string;
   /** SHA-256 of the teacher's files. Only for a rubric with functions or an overlay. */
   readonly filesHash?: string;
-  /** It was named by `--rubric`, and not fitted to the submission. Absent in older gradebooks. */
+  /** It was named by `--rubric`, and not fitted to the submission. */
   readonly isGiven?: true;
   readonly seeds: readonly number[];
   /** Those that students may know. Only for a rubric that also has hidden ones. */
@@ -348,7 +346,7 @@ export interface RubricName {
 /** gradebook.json */
 export interface Gradebook {
   readonly version: 1;
-  /** The version of Ordeal whose checkers decided, then `+` and a hash of its code. Earlier gradebooks have no hash. */
+  /** The version of Ordeal whose checkers decided, then `+` and a hash of its code. */
   readonly release: string;
   /** How the programs were isolated, or `none`. */
   readonly sandbox: string;
@@ -363,9 +361,9 @@ export interface Gradebook {
   readonly unfinished?: readonly string[];
   /** Fingerprints of the roster cells that gradings filled in, to tell them from a teacher's own. */
   readonly entered?: readonly string[];
-  readonly reconciliation?: Reconciliation;
+  readonly reconciliation: Reconciliation;
   readonly decisions?: StoredDecisions;
-  /** The class list, relative to the gradebook. Later gradings read it again. Absent in older gradebooks, as is `language`. */
+  /** The class list, relative to the gradebook. Later gradings read it again. */
   readonly rosterFile?: string;
   /** Of the reports and the feedback. Later gradings keep it. */
   readonly language?: string;
@@ -373,7 +371,7 @@ export interface Gradebook {
 
 /** Accounts for every file and every student. */
 export interface Reconciliation {
-  /** The files and folders that were found. Unknown if a gradebook of an earlier release was merged. */
+  /** The files and folders that were found. Absent if they were not counted. */
   readonly files?: number;
   readonly leftOver: readonly LeftOver[];
   /** The submissions that were found, or whose grades were kept. */
@@ -382,7 +380,7 @@ export interface Reconciliation {
   readonly ungraded: readonly string[];
   /** Submissions that had a grade in the output folder, and were not part of this grading. */
   readonly dropped: readonly string[];
-  /** Absent if nothing is withheld, and in the gradebooks of earlier releases. */
+  /** Absent if nothing is withheld. */
   readonly withheld?: readonly WithheldGroup[];
   /** Groups of submissions with the same files and rubric, but not the same score. Absent if there are none. */
   readonly unequal?: readonly (readonly string[])[];
@@ -404,7 +402,6 @@ export interface Reconciliation {
     readonly missing: readonly string[];
     readonly unmatched: readonly string[];
     readonly notEntered: readonly NotEntered[];
-    /** Absent in the gradebooks of earlier releases, as is `contradictions`. */
     readonly scale?: RosterScale;
     readonly contradictions?: readonly Contradiction[];
     readonly ambiguities?: readonly Ambiguity[];

@@ -26,7 +26,7 @@ export interface Recorded {
   readonly linkCounts?: Readonly<Record<string, number>>;
   /** The share of the machine's processor time that was in use, by anything. Absent in virtual time. */
   readonly busyShare?: number;
-  /** Absent in the runs of earlier releases, whose faults are taken to have done what their history says. */
+  /** Absent for a folder without a record, whose faults are taken to have done what its history says. */
   readonly observed?: Observed | undefined;
   /** The faults that Ordeal chose, because nobody named any. One that cannot apply leaves no gap. */
   readonly defaultFaults?: readonly string[] | undefined;

@@ -61,9 +61,9 @@ export interface Untested extends Coded {
 export interface RunMetrics extends Coded {
   /** Time until all nodes were observed to agree, from the moment that `convergedSince` names. */
   readonly convergedMs: number | null;
-  /** When they agreed, since the start of the run. Absent in older results. */
+  /** When they agreed, since the start of the run. */
   readonly convergedAtMs?: number;
-  /** Whichever came later. Absent in older results, which count from the end of the workload. */
+  /** Whichever came later. Without it, the time counts from the end of the workload. */
   readonly convergedSince?: 'last-fault' | 'last-write';
   /** Acknowledged writes that are known to be lost. */
   readonly lost: number | null;
@@ -162,7 +162,7 @@ export type GapOwner = 'program' | 'setup';
 /** Evidence that a pass requires, and that the history lacks. */
 export interface Gap extends Coded {
   readonly code: GapCode;
-  /** Absent in older results. Read it through `ownerOf`. */
+  /** By default, the code decides. Read it through `ownerOf`. */
   readonly owner?: GapOwner;
   /** What is missing and why, in one English sentence. */
   readonly text: string;
@@ -183,7 +183,7 @@ export interface Gap extends Coded {
 }
 
 /** Whether the run would be a violation if an assumption were stated (results/assumptions.ts). */
-export function isAssumed({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
+export function isAssumed({ gaps }: Pick<Results, 'gaps'>): boolean {
   return gaps.some(({ code }) => code === 'assumed');
 }
 
@@ -213,13 +213,13 @@ export interface Results extends Coded {
   readonly valid: Validity;
   /** Why `valid` is not true, one sentence each. */
   readonly reasons: readonly string[];
-  /** The evidence that is missing for a pass. With any gap, `valid` is not true. Absent in older results. */
-  readonly gaps?: readonly Gap[];
+  /** The evidence that is missing for a pass. With any gap, `valid` is not true. */
+  readonly gaps: readonly Gap[];
   /** What happened to the run from outside. `valid` is unknown unless they cannot explain the verdict. */
   readonly disturbances?: readonly Disturbance[];
   /** What one seed adds to the evidence of its campaign. */
   readonly ledger?: Ledger;
-  /** Absent for leaderless systems and directed tests, and in older results. */
+  /** Absent for leaderless systems and directed tests. */
   readonly failover?: FailoverReport;
   /** Absent if the faults were timed. */
   readonly situations?: SituationReports;
@@ -246,7 +246,7 @@ export interface Results extends Coded {
   readonly seed: number;
   readonly guarantee: {
     readonly claimed: readonly Guarantee[];
-    /** Whether the whole claim held. Null if nothing is claimed, or if the run checks something else. */
+    /** Whether the whole claim held. Null if nothing is claimed, or if the run checks something else. Absent for a checked file. */
     readonly claimHeld?: Validity | null;
     readonly judged: readonly Guarantee[];
     /** For each claimed level that the workload cannot check directly, the checkers used instead. */
@@ -260,18 +260,18 @@ export interface Results extends Coded {
     readonly impliedBy?: Readonly<Partial<Record<Guarantee, Guarantee>>>;
   };
   readonly checkers: Readonly<Record<string, Verdict>>;
-  /** The names of the checkers that decide `valid`. Absent in older results. */
-  readonly deciding?: readonly string[];
+  /** The names of the checkers that decide `valid`. */
+  readonly deciding: readonly string[];
   /** The bounded searches that gave up before they found a violation or ruled one out. Absent if none did. */
   readonly gaveUp?: readonly string[];
   /** How a test function ended, unless the run ended first. */
   readonly testEnding?: TestEnding;
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
-  /** The successes that count as service: none in overtime or final reads. Absent for a directed test, and in older results. */
+  /** The successes that count as service: none in overtime or final reads. Absent for a directed test. */
   readonly served?: number;
-  /** How many of the `fail` operations are a cas that found another value. Absent if none is, and in older results. */
+  /** How many of the `fail` operations are a cas that found another value. Absent if none is. */
   readonly mismatches?: number;
-  /** The most frequent kind comes first. Absent for the seeds of a search, and in older results. */
+  /** The most frequent kind comes first. Absent for the seeds of a search. */
   readonly byKind?: readonly KindReport[];
   /** Absent where `byKind` is, and for a test function. */
   readonly untested?: readonly Untested[];

@@ -27,7 +27,7 @@ export type SituationName = (typeof situationNames)[number];
 
 /**
  * The nemesis events that open a turn, confirm that its situation arose, and close it. Their value has the situation's `name`.
- * Simulated histories, and those of earlier releases, have no `ended`.
+ * A history may lack `ended`, as simulated ones do.
  */
 export const situationEvents = {
   tried: 'situation',

@@ -33,7 +33,7 @@ export interface DecisionRecord extends Amount {
   readonly reason: string;
   readonly hash: string;
   readonly max: number;
-  /** For a total: the decisions about items that it was written beside, as `id=points`. Absent in older gradebooks. */
+  /** For a total: the decisions about items that it was written beside, as `id=points`. */
   readonly itemsDecided?: readonly string[];
 }
 

@@ -66,12 +66,11 @@ type WithFailures = Pick<Measured, 'failures'> & Partial<Pick<Measured, 'loads'>
 
 /** Whether a failure stopped something, or else had enough operations of each kind to show that it did not. */
 export function isJudged(failure: FailureResults, { loads: [load] = [] }: WithFailures): boolean {
-  const shares = failure.steady ?? failure.available;
   const isUnused = (kind: 'read' | 'write'): boolean =>
     load?.isCustom === true && failedShare(load[kind]) === null;
   return (
-    stoppedBy(failure).length > 0 ||
-    (['read', 'write'] as const).every((kind) => shares[kind] !== null || isUnused(kind))
+    failure.steady.stopped.length > 0 ||
+    (['read', 'write'] as const).every((kind) => failure.steady[kind] !== null || isUnused(kind))
   );
 }
 
@@ -83,11 +82,11 @@ export function worstNodeDown(measured: WithFailures): FailureResults | undefine
   const kills = measured.failures.filter(({ failure }) => failure !== 'minority-cut');
   const [worst] = kills.sort(
     (a, b) =>
-      stoppedBy(b).length - stoppedBy(a).length ||
-      interruptionMs(b) - interruptionMs(a) ||
+      b.steady.stopped.length - a.steady.stopped.length ||
+      b.steady.afterMs - a.steady.afterMs ||
       (a.available.all ?? 0) - (b.available.all ?? 0),
   );
-  if (worst === undefined || stoppedBy(worst).length > 0) return worst;
+  if (worst === undefined || worst.steady.stopped.length > 0) return worst;
   return kills.every((kill) => isJudged(kill, measured)) ? worst : undefined;
 }
 
@@ -99,9 +98,9 @@ export function minorityCut(measured: WithFailures): FailureResults | undefined 
 /** How many nodes were down or cut off at once while both reads and writes continued. 0 if that was not measured. */
 export function failuresSurvived(measured: WithFailures, nodes: number): number {
   const down = worstNodeDown(measured);
-  if (down === undefined || stoppedBy(down).length > 0) return 0;
+  if (down === undefined || down.steady.stopped.length > 0) return 0;
   const cut = minorityCut(measured);
-  return cut && stoppedBy(cut).length === 0 ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
+  return cut && cut.steady.stopped.length === 0 ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
 }
 
 /** The options that make the quorum model read and write in one round trip, as Dynamo and Cassandra do. */
@@ -113,25 +112,4 @@ export function protocolOf({ model, options }: BenchSubject): 'one-round' | 'ABD
   if (model !== 'quorum') return null;
   if (timestamps === 'logical') return readRepair === 'sync' ? 'ABD' : null;
   return readRepair === 'sync' ? null : 'one-round';
-}
-
-/** The operations that went on failing while the failure lasted. An interruption that ends, such as an election, is not a stop. */
-export function stoppedBy({
-  steady,
-  available,
-  recoveredMs,
-}: FailureResults): readonly ('reads' | 'writes')[] {
-  if (steady) return steady.stopped;
-  // Earlier files have only totals, which include the interruption. Their recovery time overlooks a rare kind of
-  // operation that never succeeded.
-  const shareMin = recoveredMs === null ? 0.5 : 0.05;
-  return [
-    ...(available.read !== null && available.read < shareMin ? (['reads'] as const) : []),
-    ...(available.write !== null && available.write < shareMin ? (['writes'] as const) : []),
-  ];
-}
-
-/** How long the operations that survive a failure were interrupted. 0 if an earlier file does not say. */
-export function interruptionMs({ steady, recoveredMs }: FailureResults): number {
-  return steady?.afterMs ?? recoveredMs ?? 0;
 }

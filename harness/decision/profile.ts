@@ -2,7 +2,7 @@
 import type { BenchSubject, Measured, SubjectResults, Tolerance } from '../contract/bench.ts';
 import { toleratedFailures } from './availability.ts';
 import { claims, isFresh, isLinearizable, keeps } from './choice.ts';
-import { failuresSurvived, interruptionMs, measuredMeanMs, stoppedBy, worstNodeDown } from './findings.ts';
+import { failuresSurvived, measuredMeanMs, worstNodeDown } from './findings.ts';
 import { stalenesses, type Staleness } from './staleness.ts';
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 
@@ -65,7 +65,7 @@ export function profileOf(name: string, results: SubjectResults, measured: Measu
     staleBecause: claims(results, 'regular') ? null : results.claim.because,
     hasWallClocks: results.subject.options['timestamps'] === 'wall',
     freshAtOnce: measured.staleness?.fresh.find(({ afterMs }) => afterMs === 0)?.fresh,
-    interruptionMs: down ? interruptionMs(down) : 0,
+    interruptionMs: down ? down.steady.afterMs : 0,
     ...survivalOf(results, measured),
   };
 }
@@ -88,7 +88,7 @@ export function survivalOf({ subject, tolerance }: SubjectResults, measured: Mea
   if (tolerance === undefined)
     return { failures: failuresSurvived(measured, subject.nodes), tolerance: null, isUntested: !down };
   const failures = toleratedFailures(tolerance);
-  const isRefuted = failures > 0 && down !== undefined && stoppedBy(down).length > 0;
+  const isRefuted = failures > 0 && down !== undefined && down.steady.stopped.length > 0;
   return isRefuted ? { failures: 0, tolerance: null } : { failures, tolerance };
 }
 
@@ -98,7 +98,7 @@ export function stoppedByOneNode(
   measured: Measured,
 ): readonly ('reads' | 'writes')[] {
   const down = worstNodeDown(measured);
-  const stopped = new Set(down ? stoppedBy(down) : []);
+  const stopped = new Set(down ? down.steady.stopped : []);
   if (tolerance?.read.failures === 0) stopped.add('reads');
   if (tolerance?.write.failures === 0) stopped.add('writes');
   return [...stopped].sort();

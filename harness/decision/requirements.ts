@@ -35,9 +35,8 @@ export function survivesAnyRegion({ tolerance }: Profile): boolean {
   return tolerance?.regions?.every(({ read, write, keepsWrites }) => read && write && keepsWrites) ?? false;
 }
 
-/** Results of earlier releases cover only the loss of one region. */
 export function regionsSurvived(profile: Profile): number {
-  return profile.tolerance?.lostRegions ?? Number(survivesAnyRegion(profile));
+  return profile.tolerance?.lostRegions ?? 0;
 }
 
 /** Assumes that the latency of each kind of operation does not depend on the mix. Infinity if one that it needs is not known. */

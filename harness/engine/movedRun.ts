@@ -43,7 +43,7 @@ export async function runMoved(settings: RunSettings, options: WorkerOptions): P
 }
 
 /** A failure that only follows a fault is the program's own. */
-function hasWorked({ valid, problem, gaps = [] }: RunResult): boolean {
+function hasWorked({ valid, problem, gaps }: RunResult): boolean {
   if (valid !== 'unknown') return true;
   return problem === undefined && !gaps.some(({ code }) => code === 'no-success');
 }

@@ -82,7 +82,7 @@ export interface PlanSettings extends RunSettings {
   readonly prefersSituations?: true;
   /** `timeLimit` is a campaign's default, not the user's choice. */
   readonly hasDefaultTimeLimit?: true;
-  /** The model is not told the regions of `latency`, as in what was stored before models were. */
+  /** The model is not told the regions of `latency`, as for nodes that are placed in turn. */
   readonly ignoresRegions?: boolean;
 }
 

@@ -31,7 +31,7 @@ export interface DryRun {
   readonly dryRun: true;
   readonly submissions: readonly SubmissionPreview[];
   /** As the grading would end, except that no grade is entered. */
-  readonly reconciliation: Reconciliation | undefined;
+  readonly reconciliation: Reconciliation;
   /** The matched students whose cell holds a grade of the teacher's, which would be kept. */
   readonly alreadyGraded: readonly string[];
   readonly jobs: number;
@@ -95,10 +95,7 @@ export async function dryRun(options: GradeOptions): Promise<DryRun> {
         ...previewOf(one, survey, sandbox.options, language),
         otherUnits: options.rubric === undefined ? [] : otherUnitsIn(one, options.rubric),
       })),
-      reconciliation: reconciliation && {
-        ...reconciliation,
-        ...(roster && { roster: rosterAccount(roster) }),
-      },
+      reconciliation: { ...reconciliation, ...(roster && { roster: rosterAccount(roster) }) },
       alreadyGraded: alreadyGraded(survey),
       jobs: capacity.jobs,
       estimatedSeconds: Math.round(estimateFor(pending, capacity)),

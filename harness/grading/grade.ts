@@ -27,7 +27,7 @@ import { gradeAll } from './gradeAll.ts';
 import { isDistributed, requireWorkLeft } from './handedOut.ts';
 import type { JobOptions } from './jobs.ts';
 import { runsWithin, withRuns } from './rubrics/budget.ts';
-import { upgradeHash } from './rubrics/identity.ts';
+import { withRubricAmong } from './exports/upgrade.ts';
 import { loadRubric, rubricFolder } from './rubrics/select.ts';
 import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
 import { assignmentFor, requireSameAssignment } from './sameAssignment.ts';
@@ -312,8 +312,8 @@ async function gradeInto(
     gradeAll(pending, { out, deadline }, sandbox.options, options),
   );
   const rubrics = all.map((submission) => submission.rubric);
-  const upgraded = carriedOver(stored, codeIdentity()).map((old) => upgradeHash(old, rubrics));
-  const retained = retainedGrades(upgraded, pending, { keepOthers: only !== undefined }).filter(
+  const earlier = carriedOver(stored, codeIdentity()).map((old) => withRubricAmong(rubrics, old));
+  const retained = retainedGrades(earlier, pending, { keepOthers: only !== undefined }).filter(
     (old) => !grades.some(({ name }) => name === old.name),
   );
   const fresh = rubric === undefined ? grades : grades.map(withGivenRubric);

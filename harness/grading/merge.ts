@@ -48,7 +48,7 @@ export async function mergeGrades(options: MergeOptions): Promise<Gradebook> {
     const stored = orElse(() => readGradebook(out), undefined);
     const accounts = reconcileMerged(books, merged.submissions, stored);
     const decisions = loadDecisions(options.decisions, new Map([[out, stored], ...shards]));
-    const ungraded = (accounts.reconciliation?.ungraded ?? []).map((name) => ({ name }));
+    const ungraded = accounts.reconciliation.ungraded.map((name) => ({ name }));
     const roster = loadRoster({ ...options, out, stored }, [...merged.submissions, ...ungraded]);
     recordAssignment(out, assignment);
     for (const grade of merged.submissions) {

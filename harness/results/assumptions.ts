@@ -97,7 +97,7 @@ export function checkStated(
   return unlessAssumed(assuming, stated, assumption, manifest);
 }
 
-/** Whether the run skews the clocks of a program that has not claimed to survive that. Only what earlier releases stored does. */
+/** Whether the run skews the clocks of a program that has not claimed to survive that. Only a stored schedule does. */
 export function hasUnclaimedSkew({
   config,
   defaultFaults,

@@ -46,7 +46,7 @@ function withReadings(history: readonly Op[], readings: readonly Reading[]): rea
   });
 }
 
-/** What to change, so that such a reply is read. The run folders of release 1.0.0 do not hold the adapter's patterns. */
+/** What to change, so that such a reply is read. */
 function placeOf({ completion, kind }: Reading, patterns: ReplyPatterns | undefined): Phrase {
   if (unknownReplyIn(completion.error) === undefined)
     return message('field-of-manifest', { field: `api.operations.${completion.f}.result` });

@@ -41,6 +41,6 @@ export function withoutRestartWarnings(results: Results, { failure, history }: R
 export function withoutFailure({ internalFailure, ...results }: Results): Results {
   if (internalFailure === undefined) return results;
   const verdicts = decidingVerdicts(results).map(([, { valid }]) => valid);
-  if (results.gaps?.length) verdicts.push('unknown');
+  if (results.gaps.length > 0) verdicts.push('unknown');
   return withCoded({ ...results, valid: worst(verdicts), reasons: results.reasons.slice(1) });
 }

@@ -46,7 +46,7 @@ export function standingOfGap(gap: Gap): Standing {
   return ownerOf(gap) === 'program' || gap.code === 'no-end' ? standingOfCode[gap.code] : 'undecided';
 }
 
-export function standingOf({ valid, problem, gaps = [] }: Results): Standing {
+export function standingOf({ valid, problem, gaps }: Results): Standing {
   if (problem !== undefined) return 'broken';
   if (valid !== 'unknown') return valid ? 'held' : 'violated';
   const found = new Set(gaps.map(standingOfGap));
@@ -57,11 +57,11 @@ export function standingOf({ valid, problem, gaps = [] }: Results): Standing {
 }
 
 /** Whether a disturbance left the run without a verdict, so that it is worth repeating. */
-export function isVoided({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
+export function isVoided({ gaps }: Pick<Results, 'gaps'>): boolean {
   return gaps.some(({ code }) => code === 'disturbed');
 }
 
 /** The checkers that decide the verdict, by name. The others measure, or check levels that nobody claimed. */
 export function decidingVerdicts({ checkers, deciding }: Results): readonly (readonly [string, Verdict])[] {
-  return Object.entries(checkers).filter(([name]) => deciding?.includes(name) ?? true);
+  return Object.entries(checkers).filter(([name]) => deciding.includes(name));
 }

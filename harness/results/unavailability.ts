@@ -6,7 +6,7 @@ import { isUnreadUpdate } from './evidence/updates.ts';
 import { decidingVerdicts, standingOf } from './standing.ts';
 
 export function isOnlyUnavailable(results: Results): boolean {
-  const { internalFailure, checkers, gaps = [] } = results;
+  const { internalFailure, checkers, gaps } = results;
   const standing = standingOf({ ...results, gaps: gaps.filter((gap) => !isUnreadUpdate(gap)) });
   if (standing === 'violated') {
     const anomalies = decidingVerdicts(results).flatMap(([, verdict]) => verdict.anomalies);

@@ -86,7 +86,7 @@ function fromResults(folder: string, history: readonly Op[]): Recorded {
 const releasedInterruption = 'interrupted: the run ended early, and only the history so far was checked';
 
 function whyUnfinished({ gaps, operations }: Results, history: readonly Op[]): Phrase | undefined {
-  const end = gaps?.find(({ code }) => code === 'no-end');
+  const end = gaps.find(({ code }) => code === 'no-end');
   if (end !== undefined) return phraseOf(end, end.text);
   const invoked = history.filter(({ type }) => type === 'invoke').length;
   const isWhole = invoked >= operations.ok + operations.fail + operations.info;

@@ -36,6 +36,7 @@ import type { MessageCoverage } from '../contract/messageRecord.ts';
 import type { Results } from '../contract/results.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import { storedJson, storedPath, storedText } from './storedFile.ts';
+import { upgradeResults } from './upgrade.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 
 /** In UTF-16 units, of up to three bytes each. A file name may have 255 bytes. */
@@ -168,7 +169,8 @@ export function readConfig(folder: string): RunConfig | undefined {
 
 /** Undefined if the run has no results, or malformed ones. */
 export function readResults(folder: string): Results | undefined {
-  return storedJson(runPaths(folder).results, 'results') as Results | undefined;
+  const stored = storedJson(runPaths(folder).results, 'results') as Results | undefined;
+  return stored && upgradeResults(stored);
 }
 
 /** Undefined if the run has none. A malformed one covers nothing. */

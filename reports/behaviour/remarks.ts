@@ -25,7 +25,7 @@ const leaderlessMinNs = 100e6;
 export function remarksOn(view: HistoryView, behaviour: Behaviour): readonly Remark[] {
   const { results, language = 'en' } = view;
   // The replies that could not be read may hide the very reads and writes that these count.
-  const isCountable = results.gaps?.some(({ code }) => code === 'unread-replies') !== true;
+  const isCountable = !results.gaps.some(({ code }) => code === 'unread-replies');
   return [
     ...outcomeRemarks(view, behaviour),
     ...(isCountable ? [...readRemarks(results, language), ...writeRemarks(results, language)] : []),

@@ -2,7 +2,6 @@
 import type { FailureResults } from '../../harness/contract/bench.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { decimal } from '../data/format.ts';
-import { interruptionMs, stoppedBy } from '../../harness/decision/findings.ts';
 import { failureWords } from './words/failure.ts';
 
 /** Shorter interruptions are the requests that were under way when the node failed. */
@@ -12,11 +11,11 @@ export const interruptionMinMs = 50;
 export function describeOutcome(
   failure: FailureResults,
   language: Language,
-  kinds = stoppedBy(failure),
+  kinds = failure.steady.stopped,
 ): string {
   const words = failureWords[language];
   if (kinds.length > 0) return describeStopped(kinds, language);
-  const ms = interruptionMs(failure);
+  const ms = failure.steady.afterMs;
   if (ms < interruptionMinMs) return words.serves;
   const seconds = decimal((ms / 1000).toFixed(ms < 995 ? 2 : 1), language);
   return words.servesAfterS(seconds);

@@ -3,8 +3,7 @@ import { Fragment, type JSX } from 'preact';
 import type { FailureResults, Shares } from '../../harness/contract/bench.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
-import { defaultFailureProbability } from '../../harness/decision/availability.ts';
-import { isJudged, stoppedBy } from '../../harness/decision/findings.ts';
+import { isJudged } from '../../harness/decision/findings.ts';
 import { count, share } from '../data/format.ts';
 import { describeOutcome } from './failureOutcome.ts';
 import { SubjectName } from './subjectName.tsx';
@@ -25,10 +24,10 @@ function namesIn(language: Language): Readonly<Record<FailureResults['failure'],
 
 export function Failures({
   subjects,
-  failureProbability = defaultFailureProbability,
+  failureProbability,
 }: {
   readonly subjects: readonly SubjectView[];
-  readonly failureProbability?: number | undefined;
+  readonly failureProbability: number;
 }): JSX.Element | null {
   const language = useLanguage();
   const words = useWords(failureWords);
@@ -94,7 +93,7 @@ function Observed({ subjects }: { readonly subjects: readonly SubjectView[] }): 
   );
   const nameOf = (kind: FailureResults['failure']): string =>
     kind === 'node-down' && kinds.includes('leader-killed') ? words.aFollowerDown : namesIn(language)[kind];
-  const hasMinority = all.some(({ steady }) => steady?.cutOff);
+  const hasMinority = all.some(({ steady }) => steady.cutOff);
   return (
     <>
       <h3>{words.observed}</h3>
@@ -106,7 +105,7 @@ function Observed({ subjects }: { readonly subjects: readonly SubjectView[] }): 
         {subjects.map((subject) => {
           const during = (kind: FailureResults['failure']): FailureResults | undefined =>
             failuresOf(subject).find(({ failure }) => failure === kind);
-          const cutOff = during('minority-cut')?.steady?.cutOff;
+          const cutOff = during('minority-cut')?.steady.cutOff;
           return (
             <tr key={subject.name}>
               <th scope="row">
@@ -136,7 +135,7 @@ function Outcome({
   if (failure === undefined || measured === null) return <td>–</td>;
   return (
     <td>
-      <div class={stoppedBy(failure).length > 0 ? 'stopped' : undefined}>
+      <div class={failure.steady.stopped.length > 0 ? 'stopped' : undefined}>
         {isJudged(failure, measured) ? describeOutcome(failure, language) : '–'}
       </div>
       <small>{words.allClients(describeShares(failure.available, language))}</small>

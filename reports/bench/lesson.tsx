@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
-import { stoppedBy, worstNodeDown, measuredMeanMs } from '../../harness/decision/findings.ts';
+import { worstNodeDown, measuredMeanMs } from '../../harness/decision/findings.ts';
 import { milliseconds } from '../data/format.ts';
 import { subjectAt, type Plane } from './planes.ts';
 import type { SubjectView } from './view.ts';
@@ -91,5 +91,5 @@ function mean({ measured }: SubjectView, kind: 'read' | 'write', language: Langu
 
 function unavailableKinds({ measured }: SubjectView): readonly string[] {
   const down = measured && worstNodeDown(measured);
-  return down ? stoppedBy(down) : [];
+  return down ? down.steady.stopped : [];
 }

@@ -69,7 +69,7 @@ function Costs({ subject }: { readonly subject: SubjectView }): JSX.Element {
       {capacity && (
         <small>
           {' '}
-          {capacity.isSaturated === false && '≥ '}
+          {!capacity.isSaturated && '≥ '}
           {count(capacity.perSecond, language)}/s
         </small>
       )}

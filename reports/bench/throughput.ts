@@ -11,7 +11,7 @@ export function throughputText(
   { perSecond, isSaturated, repetitions = [] }: Capacity,
   language: Language,
 ): string {
-  const figure = `${isSaturated === false ? '≥ ' : ''}${count(perSecond, language)}`;
+  const figure = `${isSaturated ? '' : '≥ '}${count(perSecond, language)}`;
   if (repetitions.length < 2) return figure;
   return `${figure} (${count(Math.min(...repetitions), language)} … ${count(Math.max(...repetitions), language)})`;
 }

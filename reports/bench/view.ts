@@ -22,7 +22,7 @@ import { percent } from '../data/format.ts';
 import { chartWords } from './words/chart.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
-import { defaultFailureProbability, worstUnavailability } from '../../harness/decision/availability.ts';
+import { worstUnavailability } from '../../harness/decision/availability.ts';
 import { displayNames, hasBothGrids } from './names.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
@@ -61,7 +61,6 @@ export interface BenchView {
 
 export function viewOf(stored: BenchResults, environment: Environment, language: Language = 'en'): BenchView {
   const results = localized(stored, language);
-  const { failureProbability = defaultFailureProbability } = results;
   const mode = primaryMode(results.subjects);
   const all = results.subjects.map(({ subject }) => subject);
   const [nameOf, namesProtocol] = [displayNames(all), hasBothGrids(all)];
@@ -77,7 +76,7 @@ export function viewOf(stored: BenchResults, environment: Environment, language:
       measured,
       load: measured?.loads[0] ?? null,
       tolerance,
-      down: tolerance && worstUnavailability(tolerance, failureProbability),
+      down: tolerance && worstUnavailability(tolerance, results.failureProbability),
       isBroken: isBroken(subject),
       failed: failedOf(subject),
       isRecommended: results.answers.some(

@@ -19,13 +19,14 @@ export interface Evidence {
   readonly config: RunConfig;
   readonly history: readonly Op[];
   readonly results: Results;
+  /** The error that the program printed. */
+  readonly printed?: string | undefined;
 }
 
 /** The simplest violation of a run. */
 export interface Proof {
   readonly view: ReportView;
   readonly found: FoundAnomaly;
-  /** The error that the program printed. The gradebooks of earlier releases have it nowhere else. */
   readonly printed: string | undefined;
 }
 
@@ -33,7 +34,7 @@ export interface Proof {
 export function proofIn(evidence: Evidence, number: number, language: Language): Proof | undefined {
   const view = viewOf({ ...evidence, environment: {}, language });
   const [found] = anomaliesOf(view);
-  return found && { view, found: { ...found, number }, printed: printedError(evidence.results) };
+  return found && { view, found: { ...found, number }, printed: evidence.printed };
 }
 
 export function Picture({
@@ -83,9 +84,4 @@ export function expectedValue(witness: Witness): string | undefined {
     default:
       return undefined;
   }
-}
-
-/** Reads the stored English, since the results of earlier releases have no codes. */
-function printedError(results: Results): string | undefined {
-  return results.warnings.flatMap((warning) => /^\S+ printed: (.*)$/s.exec(warning)?.slice(1) ?? [])[0];
 }

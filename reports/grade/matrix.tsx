@@ -44,7 +44,7 @@ function itemsIn(column: Column, { items }: SubmissionGrade): readonly ItemGrade
 
 export function Matrix(part: Part): JSX.Element | null {
   const { submissions, words, language } = part;
-  // Grades that an earlier release made have no units.
+  // A grade that `--only` kept may have no units.
   const sample = submissions.find(({ items }) => items.some(({ unit }) => unit)) ?? submissions[0];
   if (sample === undefined) return null;
   const units = unitsOf(sample.items);

@@ -158,7 +158,7 @@ function warningsOf(
   language: string,
 ): readonly AccountList[] {
   const words = decisionWords(language);
-  const { versions = [], keptCsv, keptMarks = [] } = reconciliation ?? {};
+  const { versions = [], keptCsv, keptMarks = [] } = reconciliation;
   const removed = decisions?.removed?.map(({ submission, item = 'total' }) => `${submission} (${item})`);
   const named = (idsOf: (grade: SubmissionGrade) => readonly string[]): readonly string[] =>
     submissions.flatMap((grade) => idsOf(grade).map((id) => `${grade.name} (${id})`));
@@ -191,17 +191,16 @@ export function changeLines({ submissions, reconciliation }: Gradebook, language
     const entered = enteredText(final, language);
     return entered === undefined ? points : `${entered} (${points})`;
   };
-  return (reconciliation?.changes ?? []).map(({ submission, before, after }) => {
+  return (reconciliation.changes ?? []).map(({ submission, before, after }) => {
     const student = submissions.find(({ name }) => name === submission)?.student;
     return `${visible(student ?? submission, nameLengthMax)}: ${text(before)} → ${text(after)}`;
   });
 }
 
-/** A gradebook of an earlier release records only the missing students. */
 export function accountOf(book: Gradebook, language: string): Account {
   const { submissions, shard, missing = [], reconciliation } = book;
   const words = language === 'es' ? spanish : english;
-  const { files, leftOver = [], ungraded = [], dropped = [], roster } = reconciliation ?? {};
+  const { files, leftOver, ungraded, dropped, roster } = reconciliation;
   const notEntered = (wanted: NotEntered['why']): readonly string[] =>
     (roster?.notEntered ?? []).flatMap(({ student, why }) => (why === wanted ? [student] : []));
   const undecided = submissions.filter((grade) => !hasDecision(grade));
@@ -225,7 +224,7 @@ export function accountOf(book: Gradebook, language: string): Account {
     scale: notEntered('scale'),
     'grade-kept': notEntered('grade-kept'),
     'comment-kept': notEntered('comment-kept'),
-    notReturned: reconciliation?.notReturned ?? [],
+    notReturned: reconciliation.notReturned ?? [],
     dropped,
     beside: leftOver.flatMap(({ name, owner }) =>
       owner === undefined ? [] : [name.startsWith(owner) ? name : `${owner}/${name}`],
@@ -236,7 +235,7 @@ export function accountOf(book: Gradebook, language: string): Account {
     ...withheldWords(group, language),
     names: group.submissions,
   }));
-  const unequal = (reconciliation?.unequal ?? []).map((group) => ({
+  const unequal = (reconciliation.unequal ?? []).map((group) => ({
     ...words.unequal,
     names: submissions
       .filter(({ name }) => group.includes(name))
@@ -246,7 +245,7 @@ export function accountOf(book: Gradebook, language: string): Account {
   const decided = submissions
     .filter(({ isInDoubt }) => isInDoubt !== true)
     .flatMap((grade) => decisionsOf(grade, language)).length;
-  const found = reconciliation?.submissions ?? submissions.length;
+  const found = reconciliation.submissions;
   return {
     title: words.title,
     totals: [

@@ -142,7 +142,7 @@ function Figures({
   );
 }
 
-/** Another tool's history, and the results of earlier releases, do not say. */
+/** Another tool's history does not say. */
 function Untested({ view: { results, bands } }: { readonly view: HistoryView }): JSX.Element | null {
   const words = useWords(texts);
   const { untested = [], valid } = results;

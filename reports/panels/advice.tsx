@@ -11,7 +11,7 @@ const lineLengthMax = 1000;
 /** The JSON in a step, which may be cut short. It ends with the step, or before the response, as in `, got {` or `; reply: `. */
 const bodyPattern = /(\{.*?)(?=, \p{L}+ \{|; \p{L}+: |$)/u;
 
-/** The gradebooks of earlier releases have no kinds. */
+/** The definition of a guarantee has no kind. */
 type Shown = Row & Partial<Pick<Part, 'kind'>>;
 
 /** Each line ends with the program's own words, after its first colon and space. */

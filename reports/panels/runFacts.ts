@@ -111,7 +111,7 @@ function claimFact(guarantee: Results['guarantee'], language: Language): FactPro
   // The other parts of a violated claim may have held.
   const broken = claimed.filter((level) => violated.includes(level));
   if (claimHeld === false && broken.length > 0) return fact(broken, verdictWord(false, language));
-  // Older results have no `claimHeld`, and the headline says that it held.
+  // A checked file has no `claimHeld`, and the headline gives the verdict.
   if (claimHeld !== null)
     return fact(
       claimed,

@@ -135,7 +135,7 @@ export function headline({ view: { results, language = 'en' }, explanation }: Ve
   if (results.valid === true) return capitalised(visible(passHeadline(results, language)));
   if (results.valid === false) return capitalised(headlines.violated());
   if (results.problem) return capitalised(headlines.unchecked());
-  const [gap] = results.gaps ?? [];
+  const [gap] = results.gaps;
   return capitalised(headlines.unknown(gap && visible(gap.text, 400)));
 }
 
@@ -147,7 +147,7 @@ function leadOf({ results, language = 'en' }: HistoryView): string {
     return `${visible(results.problem.explanation.split('\n', 1)[0]!, 300)}.`;
   const assumed = assumedViolation(results);
   if (assumed !== undefined) return visible(assumed.split('\n', 1)[0]!, 600);
-  const [gap] = results.valid === 'unknown' ? (results.gaps ?? []) : [];
+  const [gap] = results.valid === 'unknown' ? results.gaps : [];
   const reasons = results.reasons
     .filter((reason) => reason !== gap?.text)
     .map((reason) => `${capitalised(visible(reason, 300))}.`.replace(/\.\.$/, '.'));

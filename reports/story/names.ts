@@ -70,6 +70,6 @@ export function withRoleNames<Shown extends Pick<Results, 'warnings' | 'gaps' | 
     ...results,
     warnings: results.warnings.map(named),
     checkers: Object.fromEntries(checkers) as Results['checkers'],
-    ...(results.gaps && { gaps: results.gaps.map((gap) => ({ ...gap, text: named(gap.text) })) }),
+    gaps: results.gaps.map((gap) => ({ ...gap, text: named(gap.text) })),
   };
 }

@@ -86,7 +86,7 @@ describe('nodes that connect around their links', () => {
     return JSON.parse(stdout) as Results;
   }
 
-  function assertUncounted({ valid, gaps = [], repro }: Results): void {
+  function assertUncounted({ valid, gaps, repro }: Results): void {
     assert.deepEqual([valid, gaps[0]?.code, gaps[0]?.owner], ['unknown', 'no-fault', 'setup']);
     assert.match(gaps[0]!.text, /\(partition\) do not count: n\d connected to n\d/);
     assert.match(repro, /--network links/);

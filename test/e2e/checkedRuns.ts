@@ -31,7 +31,9 @@ function assertCheckAgrees(folder: string): void {
   assert.deepEqual(row.failover, results.failover);
 }
 
-export function verdictOf(judged: Pick<Results, 'valid' | 'gaps' | 'problem' | 'internalFailure'>): object {
+export function verdictOf(
+  judged: Partial<Pick<Results, 'valid' | 'gaps' | 'problem' | 'internalFailure'>>,
+): object {
   const { valid, gaps = [], problem, internalFailure } = judged;
   return {
     valid,

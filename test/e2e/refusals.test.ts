@@ -53,7 +53,7 @@ describe('a server that refuses a cas which matches', () => {
     const { valid, reasons, gaps } = await resultsWith('learnt', {});
     assert.equal(valid, 'unknown');
     assert.match(reasons[0]!, /assumption that "412 {"motivo":"k\d+ no coincide"}"/);
-    const { place, line } = gaps![0]!.toState![0]!;
+    const { place, line } = gaps[0]!.toState![0]!;
     assert.equal(place, 'api.operations.cas');
     assert(reasons[1]!.includes('was refused with') && reasons[1]!.includes(line));
     assert.equal((await resultsWith('stated', JSON.parse(`{${line}}`) as object)).valid, false);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { printedErrorIn } from '../../harness/store/upgrade.ts';
 import type { Gradebook, GradedTrial } from '../../harness/contract/grading.ts';
 import { feedbackOf, itemFeedback } from '../../harness/grading/exports/feedback.ts';
 import { suitesOf } from '../../harness/grading/exports/suites.ts';
@@ -31,7 +32,14 @@ const grade = submissionGrade('ana & bo', [
   itemGrade('writes', 10, { title: 'Writes stay' }),
   itemGrade('secret', 0, { title: 'A secret', why: 'the secret', visibility: 'hidden' }),
 ]);
-const book: Gradebook = { version: 1, release: '1', sandbox: 'none', submissions: [grade], missing: ['Eva'] };
+const book: Gradebook = {
+  version: 1,
+  release: '1',
+  sandbox: 'none',
+  submissions: [grade],
+  missing: ['Eva'],
+  reconciliation: { leftOver: [], submissions: 1, ungraded: [], dropped: [] },
+};
 
 describe('the page of a submission', () => {
   const page = (language: string): string =>
@@ -59,7 +67,7 @@ describe('the page of a submission', () => {
 
   it('shows what the program printed, if an earlier release stored no error of it', () => {
     const results = { ...run.results, warnings: ['n1 printed: KeyError: 7'] };
-    const evidence = new Map([['run-1', { ...run, results }]]);
+    const evidence = new Map([['run-1', { ...run, results, printed: printedErrorIn(results) }]]);
     assert.match(renderSubmission({ grade, book, language: 'en', evidence }), /Program output.*KeyError: 7/);
   });
 

@@ -76,6 +76,7 @@ function gradePages(language: Language): Pick<SamplePages, 'class' | 'submission
     sandbox: 'bubblewrap',
     submissions: [grade, withheld],
     missing: ['Eva'],
+    reconciliation: { leftOver: [], submissions: 2, ungraded: [], dropped: [] },
   };
   const run = syntheticRun({ seed: 3, operations: 400, seconds: 5, faults: true, staleRead: true });
   return {

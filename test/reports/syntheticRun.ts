@@ -212,6 +212,8 @@ function resultsOf(
   return {
     valid: !invalid,
     reasons: invalid ? ['linearizable is violated: 1 of 5 keys has no legal order.'] : [],
+    gaps: [],
+    deciding: [...judged, 'nothing-invented', 'final-reads-agree'],
     model: config.model,
     workload: config.workload,
     seed: config.seed,

@@ -71,12 +71,10 @@ export class RegionTimes {
 
 /** Merges the histograms of several runs. */
 export function regionResultsOf(runs: readonly (readonly RegionRun[])[]): Pick<LoadResults, 'regions'> {
-  // Journals of earlier releases have runs without regions.
-  const measured = runs.filter((run) => run.length > 0);
-  const [first] = measured;
-  if (first === undefined) return {};
+  const [first = []] = runs;
+  if (first.length === 0) return {};
   const regions = first.map(({ region, nodes, proxies }, at) => {
-    const all = measured.flatMap((run) => run[at] ?? []);
+    const all = runs.flatMap((run) => run[at] ?? []);
     return {
       region,
       nodes,

@@ -9,6 +9,7 @@ import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { systemOf, type BenchPlan } from './plan.ts';
+import { upgradeBaseline, type Baseline } from '../upgrade.ts';
 import { byText } from '../../base/byText.ts';
 
 /** Throws UsageError if the file has nothing to compare with the current benchmark. */
@@ -18,7 +19,7 @@ export function baselineFor(plan: BenchPlan, path: string, stored = readBaseline
   return earlier;
 }
 
-export function readBaseline(path: string): BenchResults {
+export function readBaseline(path: string): Baseline {
   const file = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? join(path, 'bench.json') : path;
   const fail = (what: Phrase): never => {
     throw new UsageError(message('bench-bad-baseline', { file, what }));
@@ -39,7 +40,7 @@ export function readBaseline(path: string): BenchResults {
   const results = parsed as BenchResults;
   const corrupt = firstCorruptSubject(results);
   if (corrupt !== undefined) fail(message('bench-baseline-corrupt', { name: corrupt }));
-  return results;
+  return upgradeBaseline(results);
 }
 
 /** The first subject with a corrupt histogram. Checked now, so that the error does not come after minutes of measuring. */

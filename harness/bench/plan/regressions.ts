@@ -6,13 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { milliseconds } from '../../../reports/data/format.ts';
 import type { BenchResults, LoadResults, Percentiles } from '../../contract/bench.ts';
 import { listOf, message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import {
-  failedShare,
-  failedShareMax,
-  minorityCut,
-  stoppedBy,
-  worstNodeDown,
-} from '../../decision/findings.ts';
+import { failedShare, failedShareMax, minorityCut, worstNodeDown } from '../../decision/findings.ts';
 import { usualTimeoutMs } from '../load/loadPlan.ts';
 import { holm } from '../statistics/holm.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
@@ -20,6 +14,7 @@ import { median } from '../../base/median.ts';
 import { rankSum } from '../statistics/rankSum.ts';
 import { shareOf } from '../statistics/samples.ts';
 import { wilson } from '../../base/wilson.ts';
+import { steadyStateInTotals } from '../upgrade.ts';
 import { pairsOf, type Pair, type Where } from './baseline.ts';
 
 const kinds = ['read', 'write'] as const;
@@ -195,11 +190,10 @@ function stopsOf({ before, now }: Pair, figure: Outage): Outcome {
   const { resultsOf, code } = outages[figure];
   const [was, is] = [before, now].map(resultsOf);
   if (!was || !is) return { figure, reason: 'samples' };
-  // A baseline without a steady state missed a stop of only some keys, so the totals must show the stop too.
-  const { steady: _, ...totals } = is;
-  const stopped = stoppedBy(is).filter(
-    (kind) =>
-      !stoppedBy(was).includes(kind) && (was.steady !== undefined || stoppedBy(totals).includes(kind)),
+  // Totals miss a stop of only some keys, so if the baseline has nothing else, today's totals must show the stop too.
+  const alike = was.steady.watchedMs === 0 ? steadyStateInTotals(is) : is.steady;
+  const stopped = is.steady.stopped.filter(
+    (kind) => alike.stopped.includes(kind) && !was.steady.stopped.includes(kind),
   );
   if (stopped.length === 0) return { figure };
   // A baseline without counts kept its mix during failures, and gave 100 % to a kind that it never sent.

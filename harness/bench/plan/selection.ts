@@ -18,7 +18,7 @@ export function selectSubjects(setup: BenchSetup, grid: readonly string[]): Sele
   if (typeof config.nodes === 'string' && parseSweeps(config.sweep).some(({ option }) => option === 'nodes'))
     throw new UsageError(message('bench-swept-and-fixed', { option: 'nodes', flag: 'nodes' }));
   // A single row or column is short enough, and so are the three that real processes get.
-  const mayPrune = grid.length > 1 && !config.isLegacy && !config.real;
+  const mayPrune = grid.length > 1 && !config.real;
   let isGridPruned = false;
   const isWanted = (values: OptionValues, merit: Merit): boolean => {
     if (!mayPrune || !isLarge(values) || isCandidate(values, config, merit)) return true;
@@ -39,9 +39,7 @@ export function selectSubjects(setup: BenchSetup, grid: readonly string[]): Sele
       whyNot: (subject) => whyNot(setup, subject),
     });
   const isProtocolFixed =
-    config.isLegacy === true ||
-    setup.program !== undefined ||
-    Object.keys(oneRoundOptions).some((name) => isFixed(config, name));
+    setup.program !== undefined || Object.keys(oneRoundOptions).some((name) => isFixed(config, name));
   // Without intersecting quorums, ABD is only slower than one round. With them, one round guarantees no more than without.
   const { subjects, skipped } = select(config.set, isProtocolFixed ? 'both' : 'consistency');
   if (grid.length === 0) return { subjects, skipped };

@@ -74,7 +74,7 @@ export function setupOf(config: BenchConfig, loaded?: SystemUnderTest): BenchSet
   const isPlanned = plansRegions(config, links);
   const network = isPlanned ? withClientsEverywhere(links) : links;
   const isDefault = defaultSweeps(config).length > 0;
-  const isShort = (isSystem || isDefault || isPlanned) && !config.full && !config.isLegacy;
+  const isShort = (isSystem || isDefault || isPlanned) && !config.full;
   const ofModels = isShort ? shortEffort : longEffort;
   const ofProgram = config.full ? longProgramEffort : programEffort;
   const effort = program === undefined ? ofModels : ofProgram;

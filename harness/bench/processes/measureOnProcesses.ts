@@ -55,14 +55,10 @@ export async function measureOnProcesses(
   steps: BenchSteps,
   workspace: Workspace,
 ): Promise<PhaseResults> {
-  // A journal from before grids were measured holds runs of another rate and length.
-  const searches = shortlist.flatMap(({ name }) => steps.stored<Capacity>(`capacity ${name}`) ?? []);
-  const hasGrid = grid.length > 0 && searches.every(({ repetitions }) => repetitions !== undefined);
+  const hasGrid = grid.length > 0;
   const isIn = (list: readonly BenchSubject[], { name }: BenchSubject): boolean =>
     list.some((other) => other.name === name);
-  const subjects = plan.subjects.filter(
-    (subject) => isIn(shortlist, subject) || (hasGrid && isIn(grid, subject)),
-  );
+  const subjects = plan.subjects.filter((subject) => isIn(shortlist, subject) || isIn(grid, subject));
   const all = subjects.map((subject): SubjectState => {
     const unmeasured = {
       isLatencyOnly: !isIn(shortlist, subject),
@@ -101,10 +97,8 @@ export async function measureOnProcesses(
       await repeatCapacities(plan, shortlisted(), steps, clusters);
       const capacities = shortlisted().map(({ capacity }) => capacity?.perSecond ?? 0);
       pace = paceOf(capacities, plan.effort.real.rateMax);
-      // The remaining runs need the rate of those in the journal.
-      const keepsRate = !plan.isPlanned && all.some(isFromEarlierRelease);
       const rateMax = hasGrid ? gridLatencyRate(plan.effort) : realLatencyRate(plan.effort);
-      latencyPace = keepsRate ? pace : paceOf(capacities, rateMax);
+      latencyPace = paceOf(capacities, rateMax);
       const { perSecond } = latencyPace;
       const lastsMs = hasGrid ? gridRunMs(plan.effort, perSecond) : plan.effort.real.run.lastsMs;
       await measureLoads(plan, responsive(), { perSecond, lastsMs }, steps, clusters);
@@ -118,11 +112,6 @@ export async function measureOnProcesses(
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
   }
   return { measured: resultsOf(plan, all, latencyPace), error };
-}
-
-/** Resumed from a journal of the time when timeouts and rates followed only a network with placements. */
-function isFromEarlierRelease({ capacity }: Pick<SubjectState, 'capacity'>): boolean {
-  return capacity !== null && capacity.isSaturated === undefined;
 }
 
 function resultsOf(
@@ -141,14 +130,12 @@ function resultsOf(
     const capacity = state.capacity && ranked(state.capacity, loaded);
     const results = realResultsOf({ ...state, capacity, loads, probed, prediction });
     const overhead = undelayed.runs.length > 0 && { overhead: overheadOf(undelayed.runs) };
-    const timing = !isFromEarlierRelease(state) && { timing: timingOf(system) };
-    return [system.subject.name, { ...results, ...overhead, ...timing }] as const;
+    return [system.subject.name, { ...results, ...overhead, timing: timingOf(system) }] as const;
   });
   return new Map([...unresponsiveResults, ...measured]);
 }
 
 function ranked(capacity: Capacity, all: readonly SubjectState[]): Capacity {
-  if (capacity.repetitions === undefined) return capacity;
   const slower = all.filter((other) => other.capacity !== null && isFaster(capacity, other.capacity));
   return { ...capacity, fasterThan: slower.map(({ system }) => system.subject.name) };
 }
@@ -191,10 +178,9 @@ async function repeatCapacities(
   steps: BenchSteps,
   clusters: Clusters,
 ): Promise<void> {
-  // A search from an earlier release's journal has already set the rate of other runs in it.
   const searched = all.flatMap((state) => {
     const search = state.capacity;
-    return search?.repetitions && search.perSecond > 0
+    return search !== null && search.perSecond > 0
       ? [{ state, search, attempts: [] as (Repetition | null)[] }]
       : [];
   });

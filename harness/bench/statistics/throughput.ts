@@ -35,5 +35,5 @@ export function withRepetitions(search: Capacity, attempts: readonly (Repetition
 export function isFaster({ repetitions: high = [] }: Capacity, slower: Capacity): boolean {
   const { repetitions: low = [], isSaturated, isLimitedByCores } = slower;
   if (Math.min(high.length, low.length) < repetitionRounds) return false;
-  return isSaturated === true && isLimitedByCores === false && Math.min(...high) > gapMin * Math.max(...low);
+  return isSaturated && isLimitedByCores === false && Math.min(...high) > gapMin * Math.max(...low);
 }

@@ -36,7 +36,7 @@ async function storeSession(
 ): Promise<SimResult> {
   const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
   const results = resultsIn(folder);
-  const { valid, reasons, warnings, repro, coded, gaps = [] } = results;
+  const { valid, reasons, warnings, repro, coded, gaps } = results;
   const diagnosis = valid === false ? diagnosisOf(run, folder, results, storage.describeIn) : undefined;
   const moves = run.scenario.moves?.length ?? 0;
   return {

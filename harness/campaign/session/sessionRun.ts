@@ -215,7 +215,7 @@ export function replaySession(session: Session, trace?: Trace): Simulated {
     run.make(move);
   }
   run.runUntil(session.endUs);
-  // The release that saved a finished session may have needed fewer follow-ups.
+  // A saved session may end before its follow-ups do.
   if (run.runner.isFollowingUp) run.runUntil(sessionLimits.timeUs);
   return { ...run.simulation.result(), history: run.history };
 }

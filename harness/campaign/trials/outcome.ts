@@ -27,7 +27,7 @@ function outcomeOfStanding(
   recorded: Recorded,
   { hasFault, isGenerated }: Circumstances,
 ): RunOutcome {
-  const { gaps = [], ledger = {} } = results;
+  const { gaps, ledger = {} } = results;
   const standing = standingOf(results);
   if ((standing === 'vacuous' || standing === 'undecided') && hasRunOut(results)) return 'undecided';
   switch (standing) {

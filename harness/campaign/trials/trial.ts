@@ -112,18 +112,18 @@ export interface Trial extends Coded {
   readonly virtualMs?: number;
   readonly hash: string;
   readonly probes: Readonly<Record<string, number>>;
-  /** Absent if the worker crashed, and in the shards of older releases. */
+  /** Absent if the worker crashed. */
   readonly faults?: SeedFaults;
   /** The witnesses that the campaign needs of all its seeds together. */
   readonly ledger?: Ledger;
   readonly failover?: FailoverReport;
   /** Only in the profile `maelstrom`. */
   readonly traffic?: Traffic;
-  /** Set in a campaign unless it failed, except in the shards of older releases. */
+  /** Set in a campaign unless it failed. A stored shard may lack it. */
   readonly account?: SeedAccount;
   /** What the verdict does not cover, such as replicas that could not be compared. */
   readonly caveats?: readonly string[];
-  /** Set if it passed, except in the shards of older releases. */
+  /** Set if it passed. A stored shard may lack it. */
   readonly checked?: Checked;
   /** The invariants that were checked on samples of a program's state. */
   readonly invariants?: readonly string[];

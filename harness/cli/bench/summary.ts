@@ -8,7 +8,6 @@ import { modeNames, viewOf, type BenchView, type SubjectView } from '../../../re
 import { listed, share, aligned } from '../../../reports/data/format.ts';
 import type { Assessment, Uncompared } from '../../bench/index.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
-import { defaultFailureProbability } from '../../decision/availability.ts';
 import { failedShare, worstNodeDown } from '../../decision/findings.ts';
 import type { Language } from '../../contract/language.ts';
 import { kinds, msAt, responseOf, tailOf } from '../../../reports/bench/tail.ts';
@@ -51,8 +50,8 @@ export function benchSummary(results: BenchResults, language: Language = 'en'): 
     ...problemLines(view),
     ...tableLines(views, 'sim', language),
     ...tableLines(views, 'real', language),
-    ...toleranceTables(views, results.failureProbability ?? defaultFailureProbability, language).flatMap(
-      ({ caption, head, rows }) => table(caption, head, rows),
+    ...toleranceTables(views, results.failureProbability, language).flatMap(({ caption, head, rows }) =>
+      table(caption, head, rows),
     ),
     ...regionLines(view),
     ...predictionLines(views, language),

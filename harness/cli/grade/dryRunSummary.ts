@@ -88,7 +88,7 @@ function ownerLines({ submissions, reconciliation }: DryRun, language: string): 
   const width = Math.max(0, ...widths.filter((one) => one <= fileColumnsMax));
   return submissions.flatMap((one, at) => {
     const files = filesOf(one);
-    const unowned = reconciliation?.roster === undefined ? one.name : words.nobody;
+    const unowned = reconciliation.roster === undefined ? one.name : words.nobody;
     const owner = truncated(`→ ${one.students.join('; ') || unowned}`, Infinity);
     const line = `${files}${' '.repeat(Math.max(0, width - widths[at]!))}  ${owner}`;
     const nested = one.programs.filter((folder) => folder !== '.');
@@ -142,7 +142,6 @@ function accountLines(
   { submissions, reconciliation, alreadyGraded }: DryRun,
   language: string,
 ): readonly string[] {
-  if (reconciliation === undefined) return [];
   const words = wordsIn(language);
   const { roster, dropped } = reconciliation;
   const maxima = [...new Set(submissions.map(({ max }) => max))].sort((one, other) => one - other);

@@ -98,7 +98,7 @@ function filesToUpload(book: Gradebook, { out, language }: SummaryFlags): readon
   const { submissions, reconciliation } = book;
   const note = submissions.some(({ needsPerson }) => needsPerson) ? ` ${words.provisional}` : '';
   return [
-    ...(reconciliation?.roster === undefined ? [] : [`${words.toEnter} ${join(out, 'grades.csv')}${note}`]),
+    ...(reconciliation.roster === undefined ? [] : [`${words.toEnter} ${join(out, 'grades.csv')}${note}`]),
     ...(submissions.length > 1 ? [`${words.toReturn} ${returnedPath(out, book)}${note}`] : []),
   ];
 }

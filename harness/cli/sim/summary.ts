@@ -128,7 +128,7 @@ function accountLines(result: SimResult, account: Account, language: Language): 
   ];
 }
 
-/** For a result without an account: a failure, an unknown verdict, a replay, or the shards of an older release. */
+/** For a result without an account: a failure, an unknown verdict, a replay, or shards that hold none. */
 function findingLines(result: SimResult, language: Language): readonly string[] {
   const words = simWords[language];
   const { valid, replay, seeds, failures, unknown, vacuous, operations, seedsPerMinute, notInjected } =

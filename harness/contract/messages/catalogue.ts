@@ -42,6 +42,7 @@ import { preflightMessages } from './areas/preflight.ts';
 import { progressMessages } from './areas/progress.ts';
 import { refusalMessages } from './areas/refusal.ts';
 import { descriptionMessages } from './areas/description.ts';
+import { retiredMessages } from './areas/retired.ts';
 import { rubricMessages } from './areas/rubric.ts';
 import { scheduleMessages } from './areas/schedule.ts';
 import { simulatorMessages } from './areas/simulator.ts';
@@ -101,6 +102,7 @@ const entries = {
   ...preflightMessages,
   ...progressMessages,
   ...refusalMessages,
+  ...retiredMessages,
   ...rubricMessages,
   ...descriptionMessages,
   ...scheduleMessages,

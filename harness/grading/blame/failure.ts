@@ -8,10 +8,7 @@ export interface StagedFailure extends ProcessFailure {
   readonly stage: Problem['kind'] | 'run';
 }
 
-export function failureOf({
-  problem,
-  gaps = [],
-}: Pick<Results, 'problem' | 'gaps'>): StagedFailure | undefined {
+export function failureOf({ problem, gaps }: Pick<Results, 'problem' | 'gaps'>): StagedFailure | undefined {
   if (problem !== undefined) return failureBehind(problem);
   const failure = gaps.find((gap) => gap.failure !== undefined)?.failure;
   if (failure !== undefined) return { ...failure, stage: 'run' };

@@ -82,7 +82,7 @@ export function unitProgramGrade(
   };
 }
 
-/** Units from before `skips` were written without the ranking, so only one that uses the field can fail. */
+/** A unit without `skips` states no ranking, so it cannot fail. */
 export function failsCalibration(grades: readonly UnitProgramGrade[]): boolean {
   const statesRanking = grades.some(({ name, skips }) => name !== 'starter' && skips !== undefined);
   return statesRanking && grades.some((one) => one.misranked !== undefined || one.unexpected.length > 0);

@@ -32,18 +32,14 @@ export async function decideGrades(options: DecideOptions): Promise<Gradebook> {
     const count = stored.submissions.length;
     if (options.forGradescope === true && count !== 1)
       throw new UsageError(message('gradescope-needs-one', { count }));
-    const { reconciliation = { leftOver: [], submissions: count, ungraded: [], dropped: [] } } = stored;
-    const roster = rosterFor(stored.submissions, reconciliation, { ...options, out, stored });
-    // A gradebook of an earlier release does not say where its class list is.
+    const { submissions, reconciliation } = stored;
+    const roster = rosterFor(submissions, reconciliation, { ...options, out, stored });
+    // Without the class list that it was made with, grades.csv would lose its layout and scale.
     if (roster === undefined && reconciliation.roster !== undefined)
       throw new UsageError(message('decisions.repeat-flag', { flag: '--roster' }));
     const language = options.language ?? stored.language ?? 'en';
     const decisions = loadDecisions(options.decisions, new Map([[out, stored]]));
-    const written = writeGrades(
-      out,
-      { ...stored, reconciliation },
-      { language, roster, decisions, onProgress },
-    );
+    const written = writeGrades(out, stored, { language, roster, decisions, onProgress });
     return collectReports(out, written);
   });
 }

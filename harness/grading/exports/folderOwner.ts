@@ -25,14 +25,14 @@ const hiddenName = /^(\.builds|\.manifests|\.solution|\.grades\.csv\.sha256)$/;
 /** Throws UsageError unless the folder is new, empty, or made by a grading. `handedIn` are the paths of the submissions. */
 export function requireGradeFolder(folder: string, handedIn: readonly string[] = []): void {
   const own = resolve(folder, 'submissions');
-  // An earlier release may have left a gradebook beside the class.
+  // Even a gradebook beside the class does not make its folder one of results.
   const holdsClass = handedIn.some((path) => [resolve(path), resolve(path, '..')].includes(own));
   const name = holdsClass ? 'submissions' : foreignNamesIn(folder)[0];
   if (name !== undefined)
     throw new UsageError(message('folder.foreign', { folder, name: visible(name, 200) }));
 }
 
-/** A teacher may add files to a folder of results, so none is foreign there. Earlier releases left no record. Throws UsageError. */
+/** A teacher may add files to a folder of results, so none is foreign there. Throws UsageError. */
 function foreignNamesIn(folder: string): readonly string[] {
   const all = allNamesIn(folder).toSorted();
   const has = (...names: readonly string[]): boolean => names.some((name) => all.includes(name));

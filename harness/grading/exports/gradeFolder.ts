@@ -18,7 +18,6 @@ import type { JobOptions } from '../jobs.ts';
 import { testVersions } from '../scoring/gradebook.ts';
 import { unequalMarks } from '../scoring/reconcile.ts';
 import type { NamedSubmission } from './clues.ts';
-import { withEarlierSentences } from './earlierSentences.ts';
 import { entryFor, maximaOf, type Entry, type MatchedRoster } from './entries.ts';
 import type { ColumnChoice } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
@@ -35,6 +34,7 @@ import {
 import { replaceCsv } from './replaceCsv.ts';
 import { labelOf, readRoster } from './roster.ts';
 import { SubmissionNames } from './submissionNames.ts';
+import { upgradeGradebook } from './upgrade.ts';
 
 const gradebookName = 'gradebook.json';
 
@@ -72,7 +72,7 @@ export function writeGrades(
   { language, roster: given, decisions, classmates = [], replaced, onProgress }: Output,
 ): Gradebook {
   const roster = given && { ...given, entered: marked.entered };
-  const ungraded = (marked.reconciliation?.ungraded ?? []).map((name) => ({ name }));
+  const ungraded = marked.reconciliation.ungraded.map((name) => ({ name }));
   const book =
     decisions === undefined
       ? marked
@@ -106,10 +106,7 @@ export function writeGrades(
     ...(keptCsv !== undefined && { keptCsv }),
     ...(changes.length > 0 && { changes }),
   };
-  const { reconciliation } = gradebook;
-  const written = reconciliation
-    ? { ...gradebook, reconciliation: { ...reconciliation, ...remarks } }
-    : gradebook;
+  const written = { ...gradebook, reconciliation: { ...gradebook.reconciliation, ...remarks } };
   writeGradebook(out, written);
   writePages(out, written, language);
   return written;
@@ -134,7 +131,6 @@ export function writeGradebook(out: string, book: Gradebook, name: string = grad
 
 /** Adds the groups of submissions that the teacher has to look at, in place of the remarks from an earlier writing. */
 function withGroups(book: Gradebook): Gradebook {
-  if (book.reconciliation === undefined) return book;
   const withheld = withheldGroups(book.submissions);
   const versions = testVersions(book);
   const unequal = versions.flatMap((names) =>
@@ -211,7 +207,7 @@ function withEntries(book: Gradebook, matchedRoster: MatchedRoster, language: st
     submissions: book.submissions.map((grade) => withEntered(grade, entries)),
     missing: matched.missing,
     entered: [...new Set([...(book.entered ?? []), ...entries.flatMap(({ fingerprints }) => fingerprints)])],
-    ...(book.reconciliation && { reconciliation: { ...book.reconciliation, roster: students } }),
+    reconciliation: { ...book.reconciliation, roster: students },
   };
 }
 
@@ -235,7 +231,7 @@ export function readGradebook(folder: string): Gradebook | undefined {
   const problems = schemaMessages('gradebook', gradebook);
   if (problems.length > 0)
     throw new UsageError(message('invalid-gradebook', { file, problems: joined(problems, '; ') }));
-  return withEarlierSentences(gradebook as Gradebook);
+  return upgradeGradebook(gradebook as Gradebook);
 }
 
 /** The flags that concern the roster. */

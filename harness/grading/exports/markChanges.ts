@@ -8,7 +8,7 @@ export function markChanges(
   stored: Gradebook | undefined,
   grades: readonly SubmissionGrade[],
 ): readonly MarkChange[] {
-  const earlier = stored?.submissions.map((grade) => asEntered(grade, stored)) ?? [];
+  const earlier = stored?.submissions ?? [];
   return grades.flatMap((grade) => {
     const before = finalScoreOf(earlier.find(({ name }) => name === grade.name) ?? undecided(grade));
     const after = finalScoreOf(grade);
@@ -20,9 +20,8 @@ export function markChanges(
 /** Whether a mark of `stored` is lower in `book`, or is no longer there: in the gradebook, or in its column of the class list. */
 export function losesMarks(stored: Gradebook, book: Gradebook): boolean {
   const columnOf = ({ reconciliation }: Gradebook): string | undefined =>
-    reconciliation?.roster?.scale?.column;
-  return stored.submissions.some((grade) => {
-    const before = asEntered(grade, stored);
+    reconciliation.roster?.scale?.column;
+  return stored.submissions.some((before) => {
     const after = book.submissions.find(({ name }) => name === before.name);
     if (after === undefined || (after.needsPerson && !before.needsPerson)) return true;
     if (after.score < before.score || after.score * before.max < before.score * after.max) return true;
@@ -30,16 +29,6 @@ export function losesMarks(stored: Gradebook, book: Gradebook): boolean {
     if (after.entered === undefined || after.entered.mark < before.entered.mark) return true;
     return after.student !== before.student || columnOf(book) !== columnOf(stored);
   });
-}
-
-/** A gradebook without a language is of a release that did not store what it entered, and that rounded with `toFixed`. */
-function asEntered(grade: SubmissionGrade, { language, reconciliation }: Gradebook): SubmissionGrade {
-  const { scale, notEntered = [] } = reconciliation?.roster ?? {};
-  const [outOf, other] = scale?.maxima ?? [];
-  const { student, score, max } = grade;
-  if (language !== undefined || outOf === undefined || other !== undefined || max === 0) return grade;
-  if (student === undefined || notEntered.some((one) => student.includes(one.student))) return grade;
-  return { ...grade, entered: { mark: Number(((score * outOf) / max).toFixed(2)), outOf } };
 }
 
 function undecided(grade: SubmissionGrade): SubmissionGrade {

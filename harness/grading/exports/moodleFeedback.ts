@@ -9,7 +9,7 @@ import { platformName, type PlatformName } from '../submissions/platformNames.ts
 /** The name in the archive of each report that has a sure recipient, by submission. */
 export function moodleEntries({ submissions, reconciliation }: Gradebook): ReadonlyMap<string, string> {
   // One that the roster does not match may be another student's, or has been replaced by a later one.
-  const unmatched = reconciliation?.roster?.unmatched ?? [];
+  const unmatched = reconciliation.roster?.unmatched ?? [];
   const entries = new Map<string, string>();
   const counts = new Map<string, number>();
   for (const grade of submissions) {
@@ -27,7 +27,6 @@ export function moodleEntries({ submissions, reconciliation }: Gradebook): Reado
 
 /** Lists the submissions of a class from Moodle whose reports the archive lacks, in place of an earlier list. */
 export function withNotReturned(book: Gradebook): Gradebook {
-  if (book.reconciliation === undefined) return book;
   const { notReturned: _, ...reconciliation } = book.reconciliation;
   const entries = moodleEntries(book);
   const notReturned = book.submissions.map(({ name }) => name).filter((name) => !entries.has(name));

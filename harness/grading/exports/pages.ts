@@ -10,9 +10,9 @@ import { renderSubmission } from '../../../reports/grade/submission.tsx';
 import { withRepro } from '../../../reports/panels/commands.tsx';
 import type { Gradebook, GradedTrial, SubmissionGrade } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
-import type { Results } from '../../contract/results.ts';
 import { readHistory } from '../../check/library.ts';
-import { readConfig, runPaths, writeAtomically } from '../../store/runFolder.ts';
+import { readConfig, readResults, runPaths, writeAtomically } from '../../store/runFolder.ts';
+import { printedErrorIn } from '../../store/upgrade.ts';
 import { commandIn } from '../../text/commandIn.ts';
 
 export function writePages(out: string, book: Gradebook, language: string): void {
@@ -49,8 +49,8 @@ function evidenceOf(out: string, { items }: SubmissionGrade): ReadonlyMap<string
 }
 
 function evidenceIn(folder: string): Evidence | undefined {
-  const paths = runPaths(folder);
-  const config = readConfig(folder);
-  const results = JSON.parse(readFileSync(paths.results, 'utf8')) as Results;
-  return config && { config, results, history: [...readHistory(paths.history).history.ops()] };
+  const [config, results] = [readConfig(folder), readResults(folder)];
+  if (config === undefined || results === undefined) return undefined;
+  const history = [...readHistory(runPaths(folder).history).history.ops()];
+  return { config, results, history, printed: printedErrorIn(results) };
 }

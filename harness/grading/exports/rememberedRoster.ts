@@ -34,7 +34,7 @@ export function rememberedColumns(
   { column: chosen, outOf }: ColumnChoice,
   { stored, isSameFile }: Pick<StoredGrades, 'stored'> & { readonly isSameFile: boolean },
 ): GradeColumns {
-  const before = stored?.reconciliation?.roster?.scale;
+  const before = stored?.reconciliation.roster?.scale;
   if (before === undefined) return gradeColumns(roster, { column: chosen, outOf });
 
   const namesakes = roster.columns.filter((name) => name.trim() === before.column).length;

@@ -6,8 +6,8 @@ import { orElse } from '../../base/orElse.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
 
 /**
- * Returns the name under which the old file was kept, unless it is known to be as Ordeal wrote it. Earlier releases stored no
- * checksum, so their file is kept if it differs from the new one.
+ * Returns the name under which the old file was kept, unless it is known to be as Ordeal wrote it. Without a
+ * checksum, it is kept if it differs from the new one.
  */
 export function replaceCsv(out: string, text: string): string | undefined {
   const file = join(out, 'grades.csv');

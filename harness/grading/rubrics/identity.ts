@@ -1,6 +1,6 @@
 /** Identifies the rubric that produced a grade. Rewording a rubric does not change its identity. */
 import { createHash } from 'node:crypto';
-import type { Rubric, RubricName, SubmissionGrade } from '../../contract/grading.ts';
+import type { Rubric, RubricName } from '../../contract/grading.ts';
 import { seedsOf } from '../trials/plan.ts';
 import { functionsOf } from './functions.ts';
 
@@ -20,45 +20,12 @@ export function rubricHash(rubric: Rubric): string {
     ([name, rules]) => [name, { ...rules, title: undefined }] as const,
   );
   const programs = rubric.programs && Object.fromEntries(untitled);
-  return sha256(
-    JSON.stringify(
-      {
-        ...rubric,
-        title: undefined,
-        packages: undefined,
-        starter: undefined,
-        solution: undefined,
-        programs,
-        items,
-      },
-      sortFields,
-    ),
-  );
-}
-
-/** If the grade has the legacy hash of one of these rubrics, returns it with that rubric's current hash. */
-export function upgradeHash(grade: SubmissionGrade, rubrics: readonly Rubric[]): SubmissionGrade {
-  const rubric = rubrics.find((candidate) => legacyHash(candidate, grade) === grade.rubric.hash);
-  return rubric === undefined ? grade : { ...grade, rubric: { ...grade.rubric, hash: rubricHash(rubric) } };
-}
-
-/**
- * Older gradebooks hashed the rubric as written, wording included. A grade records the titles and hints in use at the
- * time, so restoring them reproduces that hash, for built-in rubrics and rubric files alike.
- */
-function legacyHash(rubric: Rubric, grade: SubmissionGrade): string {
-  const items = rubric.items.map((item, at) => {
-    const { title, hints } = grade.items[at] ?? item;
-    return { ...item, title, hints };
-  });
-  return sha256(JSON.stringify({ ...rubric, title: grade.rubric.title, items }));
+  const uncovered = { title: undefined, packages: undefined, starter: undefined, solution: undefined };
+  const text = JSON.stringify({ ...rubric, ...uncovered, programs, items }, sortFields);
+  return createHash('sha256').update(text).digest('hex');
 }
 
 function sortFields(_: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
-}
-
-function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }

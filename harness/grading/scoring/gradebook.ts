@@ -10,7 +10,7 @@ export function sortedByName<T extends { readonly name: string }>(submissions: r
 }
 
 /** Throws UsageError if the shards contradict each other. */
-export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
+export function mergeGradebooks(books: readonly Gradebook[]): Omit<Gradebook, 'reconciliation'> {
   const [first, ...others] = books;
   if (first === undefined) throw new UsageError(message('nothing-to-merge'));
   const differing = others.find(({ release }) => release !== first.release);

@@ -21,7 +21,7 @@ const levelsOfFinalState: readonly Guarantee[] = ['convergence', 'no-lost-writes
 
 export function meetsOwnChecks(test: DirectedTest, results: Results, ops: readonly Op[]): boolean {
   const { level } = test;
-  const { problem, gaps = [] } = results;
+  const { problem, gaps } = results;
   // A test without a level asks for the whole claim, and one of availability for recovery too.
   if (level === undefined || testsAvailability(test) || problem !== undefined) return false;
   if (!gaps.every((gap) => followsSteps(gap, test))) return false;

@@ -74,7 +74,7 @@ function scopeOf({ shard, found, selected, graded, stored, keepsOthers }: Gradin
     return { classHash, shard: stored.shard, expected: shareOf(found.submissions, stored.shard), counts };
 
   // Only the student's own path was given, so what is known of the class comes from the stored gradebook.
-  const { files = found.files, leftOver, submissions } = stored.reconciliation ?? counts;
+  const { files = found.files, leftOver, submissions } = stored.reconciliation;
   return {
     classHash: stored.classHash,
     shard: stored.shard,
@@ -93,9 +93,9 @@ export function reconcileMerged(
   const classes = [
     ...new Map(books.map(({ classHash, reconciliation }) => [classHash, reconciliation])).values(),
   ];
-  const counts = classes.flatMap((account) => account?.files ?? []);
+  const counts = classes.flatMap((account) => account.files ?? []);
   const ungraded = without(
-    books.flatMap(({ reconciliation }) => reconciliation?.ungraded ?? []),
+    books.flatMap(({ reconciliation }) => reconciliation.ungraded),
     graded,
   );
   const entered = [...new Set([stored, ...books].flatMap((book) => book?.entered ?? []))];
@@ -103,7 +103,7 @@ export function reconcileMerged(
     ...(entered.length > 0 && { entered }),
     reconciliation: {
       ...(counts.length === classes.length && { files: counts.reduce((sum, count) => sum + count, 0) }),
-      leftOver: classes.flatMap((account) => account?.leftOver ?? []),
+      leftOver: classes.flatMap((account) => account.leftOver),
       submissions: graded.length + ungraded.length,
       ungraded,
       dropped: without(namesOf(stored?.submissions ?? []), graded),

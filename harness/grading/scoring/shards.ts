@@ -4,7 +4,7 @@ import type { Gradebook } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
 
 /**
- * The submissions of one shard, or all. They are dealt out in the order of their names' code units, so that every machine and release
+ * The submissions of one shard, or all. They are dealt out in the order of their names' code units, so that every machine
  * computes the same split.
  */
 export function shareOf<T extends { readonly name: string }>(
@@ -23,13 +23,11 @@ export function requireAllShards(books: ReadonlyMap<string, Gradebook>): void {
     if (unfinished.length > 0)
       throw new UsageError(message('shard-unfinished', { folder, unfinished: unfinished.join(', ') }));
   const all = [...books.values()];
-  // Earlier releases did not record the shard, so each of their gradebooks may be any one.
-  const unknown = all.filter(({ reconciliation }) => reconciliation === undefined).length;
   for (const [folder, { shard, classHash }] of books) {
     if (shard === undefined) continue;
     const siblings = all.filter((book) => book.classHash === classHash && book.shard?.of === shard.of);
     const numbers = new Set(siblings.map((book) => book.shard?.number));
-    if (numbers.size + unknown >= shard.of) continue;
+    if (numbers.size >= shard.of) continue;
     let absent = 1;
     while (numbers.has(absent)) absent++;
     const more = shard.of - numbers.size - 1;

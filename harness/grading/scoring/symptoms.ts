@@ -70,7 +70,7 @@ function evidenceBesidePromise(
   history: readonly Op[],
 ): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks'> {
   const { stats, anomalies } = results.checkers[expectations.name]!;
-  const isCutShort = stats['explained'] !== undefined || results.gaps?.some(({ code }) => code === 'no-end');
+  const isCutShort = stats['explained'] !== undefined || results.gaps.some(({ code }) => code === 'no-end');
   const others = decidingVerdicts(results).filter(([name]) => name !== expectations.name);
   const hasLevel = level !== 'none';
   // A value that no update accounts for fails the other checks too, and a write that never arrives fails those of a level.
@@ -125,7 +125,7 @@ function symptomsOf(test: DirectedTest, results: Results, history: readonly Op[]
   const symptoms = new Set(anomalies.map(({ kind }) => symptomOfExpectation[kind] ?? 'wrong-result'));
   for (const symptom of symptomsOfResponses(test, results, history)) symptoms.add(symptom);
   const isUndecided = decidingVerdicts(results).some(([, { valid }]) => valid === 'unknown');
-  const hasGap = results.gaps?.some((gap) => !isUnreadUpdate(gap)) === true;
+  const hasGap = results.gaps.some((gap) => !isUnreadUpdate(gap));
   if (isUndecided || hasGap || stats?.['unserved'] !== undefined) symptoms.add('incomplete');
   return [...symptoms].sort();
 }

@@ -71,7 +71,6 @@ function* hashedPathsIn(folder: string, root: string): Generator<string> {
 
 /** `grade .` writes its results inside the submission. If they counted, it could never resume. */
 function isGradeFolder(path: string): boolean {
-  // The record of the assignment is written first. Earlier releases wrote none.
   const signs = ['.ordeal-assignment.json', 'journal.jsonl'];
   return basename(path) === 'grades' && signs.some((name) => existsSync(join(path, name)));
 }

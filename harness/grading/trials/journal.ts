@@ -18,7 +18,7 @@ interface Entry {
 }
 
 interface Line extends Entry {
-  /** How often the trial had been run before, so that the order of the lines means nothing. Earlier releases did not count. */
+  /** How often the trial had been run before, so that the order of the lines means nothing. Absent at first. */
   readonly reruns?: number;
 }
 

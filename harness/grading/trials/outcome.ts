@@ -224,7 +224,7 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
       if (lacking?.owner === 'program') return tooLittle(textOf(lacking));
       if (lacking !== undefined && standing === 'held')
         return observed.isOverloaded ? disturbed : { outcome: 'undecided', why: textOf(lacking) };
-      if (results.gaps?.some(({ code }) => code === 'no-situation') === true)
+      if (results.gaps.some(({ code }) => code === 'no-situation'))
         return observed.isOverloaded ? disturbed : { outcome: 'undecided', why, isSetAside: true };
       return standing === 'held' ? { outcome: 'held' } : { outcome: 'undecided', why };
     }
@@ -232,7 +232,7 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
 }
 
 /** The first reason against a pass. A gap that is the program's doing comes before one that is not. */
-function whyOf({ valid, reasons: [reason = ''], gaps = [], checkers }: Results): Text {
+function whyOf({ valid, reasons: [reason = ''], gaps, checkers }: Results): Text {
   const gap = gaps.find((one) => standingOfGap(one) !== 'undecided') ?? gaps[0];
   return valid === false || gap === undefined ? withoutCheckerName(reason, checkers) : textOf(gap);
 }

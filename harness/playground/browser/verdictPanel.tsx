@@ -67,13 +67,7 @@ function summaryOf(
   { headline, language }: Sentences,
 ): Pick<Explanation, 'headline' | 'what'> {
   const { valid, isFinal, results } = playground.verdict;
-  const {
-    internalFailure: failure,
-    operations,
-    reasons,
-    guarantee,
-    gaps = [],
-  } = localized(results, language);
+  const { internalFailure: failure, operations, reasons, guarantee, gaps } = localized(results, language);
   if (failure !== undefined)
     return {
       headline:

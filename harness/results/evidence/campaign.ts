@@ -5,7 +5,7 @@
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
 import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
+import type { Gap, Ledger } from '../../contract/results.ts';
 import { possibleAmong } from '../../faults/index.ts';
 import { messageFault } from '../../faults/triggered.ts';
 import { injectedFaults, tookEffect } from './faults.ts';
@@ -61,12 +61,6 @@ export function stoppedGaps(text: Phrase): readonly Gap[] {
   return unmet([needOf('end')], { end: seenUnless(withCoded({ code: 'no-end', text })) });
 }
 
-/** The stored seeds of earlier releases have `view-changed`, the part of `update-seen` that they knew. */
-function withCurrentNames(stored: Ledger & { readonly 'view-changed'?: readonly Sighting[] }): Ledger {
-  const { 'view-changed': views, ...ledger } = stored;
-  return views === undefined ? ledger : { ...ledger, 'update-seen': views };
-}
-
 /** What any number of seeds asked for, and what they observed. */
 export interface CampaignEvidence {
   readonly requested: ReadonlySet<string>;
@@ -83,7 +77,7 @@ export function evidenceOfSeed(faults?: SeedFaults, ledger: Ledger = {}): Campai
     planned: new Set(faults?.planned),
     due: new Map(faults?.due.map((fault) => [fault, 1])),
     injected: new Set(faults?.injected),
-    ledger: withCurrentNames(ledger),
+    ledger,
   };
 }
 

@@ -63,7 +63,7 @@ export function separationSightings(scene: RunScene): readonly Sighting[] {
 }
 
 /** Such a run also discredits the partitions of the runs beside it, so a pass of many cannot do without it. */
-export function hasCrossing({ gaps = [] }: Pick<Results, 'gaps'>): boolean {
+export function hasCrossing({ gaps }: Pick<Results, 'gaps'>): boolean {
   return gaps.some((gap) => messagesIn(phraseOf(gap, gap.text)).some(({ code }) => code === 'value-crossed'));
 }
 

@@ -15,7 +15,7 @@ export interface Period {
   readonly reachOf: (node: string) => readonly string[];
 }
 
-/** A healing is recorded after the links have opened, and earlier releases do not say how long after. */
+/** A healing is recorded after the links have opened, at most this long after unless the run has measured it. */
 const healingMarginNs = 50 * nsPerMs;
 
 /** A new period begins whenever a partition starts or ends. `lagNs` is the run's `healingLagNs`. O(events + faults²). */

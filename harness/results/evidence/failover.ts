@@ -46,7 +46,7 @@ function heldBypassedLinks({ observed }: RunFacts, events: readonly FaultEvent[]
   return held?.fault === 'partition' && bypassesLinks(observed);
 }
 
-/** Undefined for leaderless systems and directed tests, and for the runs of earlier releases. */
+/** Undefined for leaderless systems and directed tests, and for a run that did not watch its leader. */
 export function failoverReport(run: RunFacts, events: readonly FaultEvent[]): FailoverReport | undefined {
   const { changes: leaderChanges, isKnown } = run.observed?.leader ?? {};
   if (run.config.failover === undefined || leaderChanges === undefined) return undefined;

@@ -20,7 +20,7 @@ import type { RunScene } from './scene.ts';
 
 /** A correct node may miss a request or two even without faults. */
 const attemptsMin = 3;
-/** Earlier releases recorded no responses. There, an operation that ends at another node this soon was redirected. */
+/** Without a record of responses, an operation that ends at another node this soon was redirected. */
 const redirectMaxMs = 400;
 
 interface SilentNode {

@@ -147,7 +147,7 @@ function viewSightings({ history, plan, spec, run }: RunScene): readonly Sightin
   const views = reads.map(({ row }) => history.operation(row).completion!);
   const [first] = views;
   if (first === undefined) return [];
-  // Earlier releases made no probe, so only a view that looks empty counts against their runs.
+  // Without a record of the probe, only a view that looks empty counts against the run.
   const hasChanged = run.observed === undefined ? hasData(first.value) : run.observed.viewChanged;
   if (hasChanged === true || !areAlike(views)) return seenUnless(undefined);
   const operations = [...new Set(views.map(({ f }) => f))];

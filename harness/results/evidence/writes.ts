@@ -14,10 +14,7 @@ import { injectedFaults } from './faults.ts';
 import { healOf } from './nemesisEvents.ts';
 import { showsData } from './successes.ts';
 
-/**
- * Runs of earlier releases did not retry, and may have ended during an election. They lack a write only if writes kept
- * failing for this long.
- */
+/** A history without a retry may have ended during an election. It lacks a write only if writes kept failing for this long. */
 const failingMinMs = 5000;
 
 /** O(operations). */

@@ -69,7 +69,7 @@ export async function reservePort(port: number): Promise<boolean> {
   const lock = createServer((socket) => socket.destroy()).unref();
   reservations.set(port, lock);
   try {
-    if (isLinux) await once(lock.listen({ path: lockNameOf(port), exclusive: true }), 'listening');
+    if (isLinux) await once(lock.listen({ path: `\0ordeal-port-${port}`, exclusive: true }), 'listening');
     return true;
   } catch (error) {
     // A host that forbids such sockets can still run tests, without this protection.
@@ -77,11 +77,6 @@ export async function reservePort(port: number): Promise<boolean> {
     reservations.delete(port);
     return false;
   }
-}
-
-/** Padded to the full 108 bytes, so that it is also the name that earlier releases of Ordeal reserve on Node 20. */
-function lockNameOf(port: number): string {
-  return `\0ordeal-port-${port}`.padEnd(108, '\0');
 }
 
 /** Whether the port can be bound now. */

@@ -1,6 +1,5 @@
 /** The input of the decision, from the results of a benchmark. */
 import { visible } from '../../data/text.ts';
-import { defaultFailureProbability } from '../../../harness/decision/availability.ts';
 import { failedShare, failedShareMax } from '../../../harness/decision/findings.ts';
 import { describeDeployment } from '../deploymentText.ts';
 import { readPercentOf, type BenchView, type SubjectView } from '../view.ts';
@@ -20,7 +19,7 @@ export function decisionOf({ results, subjects, language, mode, size }: BenchVie
   const given = {
     ...results.requirements,
     readPercent: load ? readPercentOf(load) : 50,
-    failureProbability: results.failureProbability ?? defaultFailureProbability,
+    failureProbability: results.failureProbability,
   };
   const copies = subjects.map(({ results: { subject, tolerance } }) =>
     tolerance ? copiesOf(subject) : null,

@@ -16,26 +16,26 @@ describe('a benchmark folder', () => {
 
   it('stores the steps and the config for resuming', () => {
     const first = BenchFolder.create('quorum', config, out);
-    first.store('sim a', { ms: 1.5 });
-    first.store('sim b', null);
+    first.store('run a', { ms: 1.5 });
+    first.store('run b', null);
     for (const place of [out, first.path]) {
       const again = BenchFolder.resume(place);
       assert.equal(again.path, first.path);
       assert.deepEqual(again.config, config);
-      assert.deepEqual([again.stored('sim a'), again.stored('sim b')], [{ ms: 1.5 }, null]);
-      assert.equal(again.stored('sim c'), undefined);
+      assert.deepEqual([again.stored('run a'), again.stored('run b')], [{ ms: 1.5 }, null]);
+      assert.equal(again.stored('run c'), undefined);
     }
   });
 
   it('drops only the step that was half-written when the process was killed', () => {
     const first = BenchFolder.create('quorum', config, out);
-    first.store('sim a', 1);
-    appendFileSync(first.file('journal.jsonl'), '{"step":"sim b","resu');
+    first.store('run a', 1);
+    appendFileSync(first.file('journal.jsonl'), '{"step":"run b","resu');
     const again = BenchFolder.resume(out);
-    assert.equal(again.stored('sim b'), undefined);
-    again.store('sim b', 2);
+    assert.equal(again.stored('run b'), undefined);
+    again.store('run b', 2);
     assert.deepEqual(
-      [BenchFolder.resume(out).stored('sim a'), BenchFolder.resume(out).stored('sim b')],
+      [BenchFolder.resume(out).stored('run a'), BenchFolder.resume(out).stored('run b')],
       [1, 2],
     );
   });

@@ -9,7 +9,7 @@ import type {
 } from '../../../harness/contract/bench.ts';
 import type { Validity } from '../../../harness/contract/verdict.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
-import { results as resultsOf } from './plan/measured.ts';
+import { results as resultsOf, withTotals } from './plan/measured.ts';
 
 interface Traits {
   readonly nodes?: number;
@@ -34,7 +34,7 @@ interface Traits {
 function times(ms: number): Times {
   const response = {
     meanMs: ms,
-    at: { p50: ms, p90: ms, p99: 2 * ms, 'p99.9': null },
+    at: { p50: ms, p90: ms, p95: ms, p99: 2 * ms, 'p99.9': null },
     curve: [],
     histogram: '',
   };
@@ -49,7 +49,7 @@ function subject(name: string, traits: Traits): SubjectResults {
     const works = failure === 'node-down' ? down : traits.leaderless;
     if (!works) return [];
     const available = { ...works, all: (works.read + works.write) / 2 };
-    return [{ failure, goodput: 1, available, recoveredMs: null }];
+    return [withTotals({ failure, goodput: 1, available, recoveredMs: null })];
   });
   return {
     subject: { name, model: 'quorum', nodes, options: {}, swept: {} },

@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { OperationTimes } from '../../../harness/bench/load/operationTimes.ts';
 import { BenchFolder } from '../../../harness/bench/folder.ts';
 import { runBench, type BenchOptions, type BenchProgress } from '../../../harness/bench/runBench.ts';
+import type { Measured } from '../../../harness/contract/bench.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
-import { load, measured } from './plan/measured.ts';
+import { measured } from './plan/measured.ts';
 
 describe('runBench', () => {
   let out = '';
@@ -78,34 +78,33 @@ describe('runBench', () => {
     await assert.rejects(runBench({ ...compared, placement: ['best'] }), /its nodes were placed in turn/);
   });
 
-  it('measures again what an earlier journal judged without writes', async () => {
-    const isKept = async (readShare: number): Promise<boolean> => {
-      const config = { sim: true, model: 'raft', mix: `${100 * readShare}%`, set: [], sweep: [], seed: 1 };
-      const stored = measured({ loads: [load({ readShare })], hasFittedEnds: true });
-      BenchFolder.create('raft', config, out).store('sim raft', stored);
+  it('measures again what an earlier journal simulated without derived timeouts', async () => {
+    const isKept = async (changes: Partial<Measured>): Promise<boolean> => {
+      const config = { sim: true, model: 'raft', set: [], sweep: [], seed: 1 };
+      BenchFolder.create('raft', config, out).store('sim raft', measured(changes));
       const { results } = await runBench({ resume: true, out, signal: AbortSignal.abort() });
       return results.subjects[0]!.sim !== undefined;
     };
-    assert.deepEqual([await isKept(0.5), await isKept(1)], [true, false]);
+    const timing = { options: {}, clientTimeoutMs: 1000 };
+    assert.equal(await isKept({ timing, hasFittedEnds: true }), true);
+    assert.equal(await isKept({ timing }), false);
+    assert.equal(await isKept({ hasFittedEnds: true }), false);
   });
 
-  it('keeps the rate of an earlier journal of real processes, and claims no derived timeouts for it', async () => {
-    const config = { real: true, model: 'raft', latency: '20ms', set: [], sweep: [], seed: 1 };
-    const folder = BenchFolder.create('raft', config, out);
-    const { verdict } = measured();
-    const times = new OperationTimes().times();
-    const at = { p50: 40, p90: null, p99: null };
-    const versions = { shares: [], excluded: 0 };
-    folder.store('capacity raft', { perSecond: 400, clients: 16, steps: [] });
-    for (let block = 0; block < 8; block++) {
-      const run = { seed: block, block, all: at, read: at, write: at, perSecond: 100, lagMs: 0, repeated: 0 };
-      folder.store(`run raft, load 0, block ${block}`, { run, read: times, write: times, versions, verdict });
-    }
-    folder.store('freshness raft', null);
-    folder.store('failures raft', []);
-    folder.store('verdict raft', verdict);
-    const { real } = (await runBench({ resume: true, out })).results.subjects[0]!;
-    assert.deepEqual([real?.loads[0]?.perSecond, real?.timing], [100, undefined]);
+  it('measures again all runs whose rate came from a capacity without repetitions', () => {
+    const folder = BenchFolder.create(
+      'raft',
+      { real: true, model: 'raft', set: [], sweep: [], seed: 1 },
+      out,
+    );
+    const capacity = { perSecond: 400, clients: 16, steps: [] };
+    folder.store('capacity raft', capacity);
+    folder.store('run raft, load 0, block 0', 'at the old rate');
+    folder.store('run raft, load 0, block 1', 'at the old rate');
+    assert.deepEqual(BenchFolder.resume(out).steps, []);
+    folder.store('capacity raft', { ...capacity, repetitions: [] });
+    folder.store('run raft, load 0, block 0', 'at the new rate');
+    assert.deepEqual(BenchFolder.resume(out).steps, ['capacity raft', 'run raft, load 0, block 0']);
   });
 
   it('writes the simulated report before it starts real processes', async () => {

@@ -53,7 +53,10 @@ describe('the listing of a simulated run', () => {
     ];
     const failuresWith = (ops: readonly number[]): readonly string[] => {
       const regular = { valid: false, anomalies: [{ ops, explanation: 'too old' }] };
-      const violations = violationsOf({ checkers: { regular } } as unknown as Results, history);
+      const violations = violationsOf(
+        { checkers: { regular }, deciding: ['regular'] } as unknown as Results,
+        history,
+      );
       return listed({ history, violations }).filter((line) => line.includes('failure'));
     };
     assert.deepEqual(failuresWith([0]), ['2 failure n2 regular: too old']);

@@ -9,6 +9,8 @@ import type { Explanation } from '../../../harness/contract/explanation.ts';
 const held: Results = {
   valid: true,
   reasons: [],
+  gaps: [],
+  deciding: ['never-oversold'],
   model: 'raft',
   workload: 'inventory',
   seed: 1,

@@ -56,7 +56,7 @@ async function inAnyWords<T>(decide: () => T): Promise<Awaited<T>> {
 }
 
 function decisionsOf(results: Results) {
-  const { valid, guarantee, gaps = [] } = results;
+  const { valid, guarantee, gaps } = results;
   const observed = { sawWritten: true, isOverloaded: false, circumstances: { sharesPorts: true } };
   const { outcome, cause } = outcomeOf({ hasFaults: true, options: {} }, results, observed);
   return {

@@ -142,7 +142,7 @@ describe('a dry run', () => {
       ]),
       book.submissions.map(({ name, student, max, needsPerson }) => [name, student, max, needsPerson]),
     );
-    assert.deepEqual(reconciliation?.leftOver, book.reconciliation?.leftOver);
-    assert.deepEqual(reconciliation?.roster, { ...book.reconciliation?.roster, entered: 0, notEntered: [] });
+    assert.deepEqual(reconciliation.leftOver, book.reconciliation.leftOver);
+    assert.deepEqual(reconciliation.roster, { ...book.reconciliation.roster, entered: 0, notEntered: [] });
   });
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Gradebook } from '../../../harness/contract/grading.ts';
-import { readGradebook, writeGradebook } from '../../../harness/grading/exports/gradeFolder.ts';
+import { readGradebook } from '../../../harness/grading/exports/gradeFolder.ts';
 import { grade, type GradeOptions } from '../../../harness/grading/grade.ts';
 import { mergeGrades } from '../../../harness/grading/merge.ts';
 import { writeFiles } from '../../../harness/grading/rubrics/teacherFiles.ts';
@@ -33,13 +33,13 @@ describe('no grade is lost', () => {
   it('if two gradings use one folder at once', async () => {
     await Promise.all(['ana', 'bo'].map((only) => gradeClass('out', { only })));
     const book = readGradebook(at('out'));
-    assert.deepEqual([namesIn(book), book?.reconciliation?.ungraded], ['ana,bo', ['cy']]);
+    assert.deepEqual([namesIn(book), book?.reconciliation.ungraded], ['ana,bo', ['cy']]);
   });
 
   it('silently, if a grading replaces that of other submissions', async () => {
     await gradeClass('out');
     const { reconciliation } = await gradeClass('out', { submissions: [at('class/ana')] });
-    assert.deepEqual(reconciliation?.dropped, ['bo', 'cy']);
+    assert.deepEqual(reconciliation.dropped, ['bo', 'cy']);
   });
 
   it('if a shard is missing, or saw another class', async () => {
@@ -75,10 +75,6 @@ describe('no grade is lost', () => {
   });
 
   it('if the gradebooks come from an earlier release', async () => {
-    const { version, release, sandbox, submissions } = await gradeShard(1);
-    writeGradebook(at('1'), { version, release, sandbox, submissions });
-    await gradeShard(2);
-    assert.equal(namesIn(await merge('1', '2')), 'ana,bo,cy');
     const released = 'test/harness/grading/released/custom';
     const merged = await mergeGrades({ folders: [released], out: at('other') });
     assert.deepEqual(merged.submissions, readGradebook(released)?.submissions);
@@ -93,7 +89,7 @@ describe('no grade is lost', () => {
     cpSync(at('out/grades.csv'), at('roster.csv'));
     const { reconciliation } = await gradeClass('out', { ...options, language: 'es' });
     assert.notEqual(readFileSync(at('out/grades.csv'), 'utf8'), readFileSync(at('roster.csv'), 'utf8'));
-    assert.deepEqual(reconciliation?.roster?.notEntered, [
+    assert.deepEqual(reconciliation.roster?.notEntered, [
       { student: 'Bo', why: 'grade-kept' },
       { student: 'Bo', why: 'comment-kept' },
     ]);
@@ -129,7 +125,7 @@ describe('no grade is lost', () => {
     const json = JSON.parse(
       (await runCommand(['grade', at('class'), ...flags, '--json'])).stdout,
     ) as Gradebook;
-    assert.deepEqual(json.reconciliation?.leftOver, [{ name: 'notes.txt' }]);
+    assert.deepEqual(json.reconciliation.leftOver, [{ name: 'notes.txt' }]);
     assert.deepEqual(json.reconciliation, readGradebook(at('out'))?.reconciliation);
   });
 });

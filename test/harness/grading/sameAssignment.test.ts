@@ -233,6 +233,6 @@ describe('the output folder of a grading', () => {
     const read = (name: string): string => readFileSync(at(`grades/${name}`), 'utf8');
     const before = ['gradebook.json', 'grades.csv'].map(read);
     const { reconciliation } = await gradeLab({ submissions: [at('class/ana')] });
-    assert.deepEqual(reconciliation?.keptMarks?.map(read), before);
+    assert.deepEqual(reconciliation.keptMarks?.map(read), before);
   });
 });

@@ -67,19 +67,19 @@ describe('a campaign on a server that refuses a cas which matches', () => {
     assert.deepEqual([assumed.valid, assumed.seeds], ['unknown', 2]);
     const stored = assumed.firstUnknown!.folder!;
     const { gaps } = JSON.parse(readFileSync(join(stored, 'results.json'), 'utf8')) as Results;
-    const { line } = gaps![0]!.toState![0]!;
+    const { line } = gaps[0]!.toState![0]!;
     assert(assumed.firstUnknown!.reason.includes(line));
     assert.match(readFileSync(join(stored, 'report.html'), 'utf8'), /Minimal counterexample[^]*To state it/);
     const stated = await campaign('stated', JSON.parse(`{${line}}`) as object);
     assert.deepEqual([stated.valid, stated.hash], [false, assumed.hash]);
 
-    assert.deepEqual(checkFile(stored).row.gaps![0]!.toState, gaps![0]!.toState);
+    assert.deepEqual(checkFile(stored).row.gaps![0]!.toState, gaps[0]!.toState);
     // Release 1.1.0 wrote neither of these fields.
     const without = (name: string, field: RegExp): void =>
       writeFileSync(join(stored, name), readFileSync(join(stored, name), 'utf8').replaceAll(field, ''));
     without('history.jsonl', /"assumed":.*"otherwise":"\w+"},/g);
     assert.equal(checkFile(stored).row.valid, false);
     without('recorded.json', /,\s*"marksAssumed": true/g);
-    assert.deepEqual(checkFile(stored).row.gaps![0]!.toState, gaps![0]!.toState);
+    assert.deepEqual(checkFile(stored).row.gaps![0]!.toState, gaps[0]!.toState);
   }).timeout(60_000);
 });

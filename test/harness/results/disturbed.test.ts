@@ -60,7 +60,7 @@ describe('the judge of a disturbed run', () => {
         [killed(0), /^n2 was killed by a SIGKILL/],
       ] as const) {
         const results = after(disturbance, run);
-        const { reasons, gaps = [], warnings, guarantee, problem, disturbances } = results;
+        const { reasons, gaps, warnings, guarantee, problem, disturbances } = results;
         assert.deepEqual([standingOf(results), isVoided(results)], ['undecided', true]);
         assert.deepEqual([reasons.length, gaps.length, warnings.length, guarantee.held], [1, 1, 1, []]);
         assert.deepEqual([problem, disturbances], [undefined, [disturbance]]);

@@ -52,8 +52,8 @@ describe('a reply that the adapter does not know', () => {
         ['unknown', 'unread-replies', 'setup'],
         reply,
       );
-      assert(gaps![0]!.text.includes(JSON.stringify(reply)));
-      assert(gaps![0]!.text.endsWith(`adapter.mjs:${line}`));
+      assert(gaps[0]!.text.includes(JSON.stringify(reply)));
+      assert(gaps[0]!.text.endsWith(`adapter.mjs:${line}`));
       assert(!guarantee.held.includes('linearizable'));
     }
   });

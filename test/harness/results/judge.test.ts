@@ -12,6 +12,7 @@ import { claimsToSurvive, claimsToSurviveAll } from '../../../harness/faults/sur
 import { withoutFailure } from '../../../harness/results/internalFailure.ts';
 import { judge, judgement, type JudgedPlan } from '../../../harness/results/judge.ts';
 import { decidingVerdicts, standingOf, type Standing } from '../../../harness/results/standing.ts';
+import { upgradeResults } from '../../../harness/store/upgrade.ts';
 import { replyPatternsIn } from '../../../harness/targets/submission/replyPatterns.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
 import { described } from '../run/described.ts';
@@ -32,7 +33,7 @@ import {
   type RunName,
 } from './recordedRuns.ts';
 
-const codesOf = ({ gaps = [] }: Results): readonly GapCode[] => gaps.map(({ code }) => code);
+const codesOf = ({ gaps }: Results): readonly GapCode[] => gaps.map(({ code }) => code);
 const invariantReason = 'election-safety: n1 and n2 both lead term 2';
 
 describe('the judge', () => {
@@ -305,7 +306,7 @@ describe('the verdict on the history alone', () => {
     assert(results.guarantee.violated.includes('linearizable'));
     assert.equal(withoutFailure(results).valid, true);
     const { deciding: _, ...old } = results;
-    assert.deepEqual(decidingVerdicts(old), Object.entries(results.checkers));
+    assert.deepEqual(decidingVerdicts(upgradeResults(old)), Object.entries(results.checkers));
   });
 });
 

@@ -4,6 +4,7 @@ import * as fc from 'fast-check';
 import { withDefaults } from '../../../harness/campaign/campaign.ts';
 import { replaySummary } from '../../../harness/campaign/replay/summary.ts';
 import { mergeShards } from '../../../harness/campaign/shards.ts';
+import { upgradeTrial } from '../../../harness/campaign/stored/shardTrial.ts';
 import type { Trial } from '../../../harness/campaign/trials/trial.ts';
 import {
   runOutcomes,
@@ -95,7 +96,8 @@ describe('the verdict of many runs', () => {
   });
 
   it('reads the flags of earlier shards', () => {
-    const verdictWith = (...others: object[]) => merged([[{}, ...others].map(trialOf)]).valid;
+    const verdictWith = (...others: object[]) =>
+      merged([[{}, ...others].map(trialOf).map(upgradeTrial)]).valid;
     assert.equal(verdictWith({ vacuous: true }), true);
     assert.equal(verdictWith({ unknown: 'silent', seemsOutage: true }), true);
     assert.equal(verdictWith({ vacuous: true }, { unknown: 'silent', seemsOutage: true }), 'unknown');

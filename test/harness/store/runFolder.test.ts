@@ -41,6 +41,8 @@ const config: RunConfig = {
 const results: Results = {
   valid: false,
   reasons: ['linearizable is violated'],
+  gaps: [],
+  deciding: ['linearizable'],
   model: 'raft',
   workload: 'register',
   seed: 42,

@@ -57,7 +57,7 @@ describe('proxies in a cluster', () => {
     const observed = { ...simulated.observed!, lastResponses };
     assert.equal(trialOf(plan, { ...simulated, observed }).outcome, 'stuck');
     const results = judgeTrial(plan, simulated);
-    const onlySilence = { ...results, gaps: results.gaps!.filter(({ code }) => code === 'no-response') };
+    const onlySilence = { ...results, gaps: results.gaps.filter(({ code }) => code === 'no-response') };
     assert.equal(trialOf(plan, simulated, onlySilence).outcome, 'stuck');
   });
 

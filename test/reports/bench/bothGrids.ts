@@ -3,7 +3,7 @@ import { withAnswers } from '../../../harness/bench/recommendations.ts';
 import type { BenchResults, SubjectResults, Times } from '../../../harness/contract/bench.ts';
 import { oneRoundOptions } from '../../../harness/decision/findings.ts';
 import { toleranceOf } from './profiles.ts';
-import { load, measured, results, times } from '../../harness/bench/plan/measured.ts';
+import { load, measured, results, times, withTotals } from '../../harness/bench/plan/measured.ts';
 
 /** Indexed by the number of replicas that an operation waits for. */
 const readMs = [0, 0.2, 0.7, 0.8];
@@ -45,7 +45,7 @@ function subjectOf(isAbd: boolean, r: number, w: number): SubjectResults {
     sim: measured({
       loads: [load({ read: timesOf(read), write: timesOf(write), all: timesOf((read + write) / 2) })],
       staleness: { fresh, freshAfterMs: { measured: null, predicted: null }, versions: [], excluded: 0 },
-      failures: [{ failure: 'node-down', goodput: 1, available, recoveredMs: null }],
+      failures: [withTotals({ failure: 'node-down', goodput: 1, available, recoveredMs: null })],
       verdict: { valid: true, linearizable, runs: 1 },
     }),
   };

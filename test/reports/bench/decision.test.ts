@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { withTotals } from '../../harness/bench/plan/measured.ts';
 import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import type { BenchResults } from '../../../harness/contract/bench.ts';
 import { withAnswers } from '../../../harness/bench/recommendations.ts';
@@ -69,7 +70,11 @@ describe('choosing a configuration', () => {
     const safe = { region: 'pune', read: true, write: true, keepsWrites: true };
     const withRegion = (change: object) => ({
       ...three,
-      tolerance: { ...toleranceOf(3, 2, 2, 2), regions: [safe, { ...safe, region: 'london', ...change }] },
+      tolerance: {
+        ...toleranceOf(3, 2, 2, 2),
+        regions: [safe, { ...safe, region: 'london', ...change }],
+        lostRegions: Object.keys(change).length === 0 ? 1 : 0,
+      },
     });
     assert.equal(best({ lostRegions: 1 }, [withRegion({})]), three.name);
     const textOf = (change: object) =>
@@ -86,7 +91,7 @@ describe('choosing a configuration', () => {
     assert.ok(results?.sim);
     assert.equal(profileOf('', results, results.sim)?.failures, 1);
     const available = { read: 1, write: 0, all: 0.5 };
-    const failures = [{ failure: 'node-down', goodput: 0.5, available, recoveredMs: null } as const];
+    const failures = [withTotals({ failure: 'node-down', goodput: 0.5, available, recoveredMs: null })];
     const refuted = profileOf('', results, { ...results.sim, failures });
     assert.deepEqual([refuted?.failures, refuted?.tolerance], [0, null]);
     const subjects = [{ ...results, sim: { ...results.sim, failures } }];

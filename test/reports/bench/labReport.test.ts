@@ -111,6 +111,7 @@ describe('the throughput of real processes', () => {
           perSecond,
           clients: 8,
           steps: [],
+          isSaturated: true,
           repetitions: [perSecond - 90, perSecond + 90],
           ...more,
         },

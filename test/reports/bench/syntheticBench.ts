@@ -2,6 +2,7 @@
  * Realistic benchmark results, without running anything. Latencies are sampled from a crude quorum model (each
  * message has a random delay, and a phase ends with its r-th or w-th response), then aggregated as in the benchmark.
  */
+import { withTotals } from '../../harness/bench/plan/measured.ts';
 import type {
   BenchResults,
   Capacity,
@@ -53,7 +54,7 @@ function percentilesOf(times: readonly number[]): Percentiles {
   const shares = [0, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.995, 0.999];
   return {
     meanMs: sorted.length === 0 ? null : sorted.reduce((sum, ms) => sum + ms, 0) / sorted.length,
-    at: { p50: at(0.5), p90: at(0.9), p99: at(0.99), 'p99.9': at(0.999) },
+    at: { p50: at(0.5), p90: at(0.9), p95: at(0.95), p99: at(0.99), 'p99.9': at(0.999) },
     curve: shares.flatMap((share) => {
       const ms = at(share);
       return ms === null ? [] : [[share * 100, ms] as const];
@@ -102,7 +103,7 @@ function capacityOf(load: LoadResults, fastest: number): Capacity {
     return { clients, perSecond, p50: waitMs * 0.9, p99: waitMs * 2.6, errors: 0 };
   });
   const best = steps.at(-1);
-  return { perSecond: best?.perSecond ?? 0, clients: best?.clients ?? 1, steps };
+  return { perSecond: best?.perSecond ?? 0, clients: best?.clients ?? 1, steps, isSaturated: true };
 }
 
 /**
@@ -158,12 +159,12 @@ function failuresOf({ n, r, w }: Shape): FailureResults[] {
   const of = (failure: FailureResults['failure'], left: number, reached: number): FailureResults => {
     const [read, write] = [share(r, left) * reached, share(Math.max(r, w), left) * reached];
     const all = (read + write) / 2;
-    return {
+    return withTotals({
       failure,
       goodput: all * 0.96,
       available: { read, write, all },
       recoveredMs: all > 0.5 ? 140 : null,
-    };
+    });
   };
   return [of('node-down', n - 1, 1), of('minority-cut', n - Math.floor((n - 1) / 2), 0.82)];
 }
@@ -219,6 +220,8 @@ function benchOf(subjects: readonly SubjectResults[], comparisons: readonly Comp
   const lan = { kind: 'exponential', minMs: 0.25, meanMs: 0.7 } as const;
   return withAnswers({
     version: 1,
+    effort: 'long',
+    failureProbability: 0.01,
     seed: 1,
     repro: 'npm run bench -- --seed 1',
     network: { name: 'lan', places: ['here'], between: { here: { here: { write: lan, other: lan } } } },

@@ -230,13 +230,6 @@ export const gapMessages = {
     es: ({ tried, cause }) =>
       `datos insuficientes: ninguna operación de estos tipos tuvo éxito: ${tried}${cause}`,
   }),
-  // Only in the results of earlier releases.
-  'blank-reads': entry<Texts<'names' | 'value'>>({
-    en: ({ names, value }) =>
-      `too little to check: every ${names} returned ${value}. Return the replica's data as JSON`,
-    es: ({ names, value }) =>
-      `datos insuficientes: cada ${names} devolvió ${value}. Devuelve los datos de la réplica como JSON`,
-  }),
   'unchanged-views': entry<Texts<'names' | 'value'>>({
     en: ({ names, value }) =>
       `too little to check: every ${names} returned ${value}, whatever the updates were. Return the replica's data for the given key, as JSON`,

@@ -52,11 +52,6 @@ export const gradingMessages = {
     en: ({ feature }) => `the grading machine cannot simulate ${feature}`,
     es: ({ feature }) => `la máquina de evaluación no puede simular ${feature}`,
   }),
-  // Only in gradebooks of earlier versions.
-  'language-not-simulated': entry({
-    en: () => 'only Python, JavaScript and TypeScript can be simulated',
-    es: () => 'solo se pueden simular Python, JavaScript y TypeScript',
-  }),
   'run-timed-out': entry({
     en: () => 'the run timed out',
     es: () => 'la prueba superó el tiempo límite',

@@ -42,30 +42,11 @@ export const wrongRefusalMessages = {
       `Eso no fue cierto en ningún momento de la operación, teniendo en cuenta ${facts.others ?? 'el estado inicial'}` +
       (facts.earlier === 0 ? '.' : `, tras ${facts.earlier} más.`),
   }),
-  // Only the results of release 1.1.0 have this, and the three pieces of advice below.
-  'with-opt-out': entry<Texts<'accusation' | 'advice'>>({
-    en: ({ accusation, advice }) => `${accusation} If that response can mean something else, ${advice}.`,
-    es: ({ accusation, advice }) => `${accusation} Si esa respuesta puede significar otra cosa, ${advice}.`,
-  }),
   'with-probe-value': entry<Texts<'accusation' | 'value' | 'key'>>({
     en: ({ accusation, value, key }) =>
       `${accusation} Ordeal itself wrote ${value} to another key, ${key}, to check progress. That write is not in the history.`,
     es: ({ accusation, value, key }) =>
       `${accusation} El propio Ordeal escribió ${value} en otra clave, ${key}, para comprobar el progreso. Esa escritura no está en el historial.`,
-  }),
-  'declare-refusals': entry<Texts<'kind'>>({
-    en: ({ kind }) =>
-      `name the true refusals in api.operations.${kind}.refusals of submission.json, or set it to {} for none`,
-    es: ({ kind }) =>
-      `indica los rechazos verdaderos en api.operations.${kind}.refusals de submission.json, o pon {} si no hay ninguno`,
-  }),
-  'throw-rejected': entry({
-    en: () => 'throw Rejected, instead of throwing Refused or returning false',
-    es: () => 'lanza Rejected, en lugar de lanzar Refused o devolver false',
-  }),
-  'send-another-code': entry({
-    en: () => 'send the error code 11 (unavailable) or 30 (aborted), instead of 20 or 22',
-    es: () => 'envía el código de error 11 (no disponible) o 30 (abortada), en lugar de 20 o 22',
   }),
   assumed: entry<Texts<'what'>>({
     en: ({ what }) => `a violation rests on the assumption that ${what}`,

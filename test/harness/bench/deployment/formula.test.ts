@@ -71,6 +71,6 @@ describe('the clients of a deployment', () => {
       'node-down',
       shortEffort,
     );
-    assert.deepEqual([steady?.read, steady?.write], [1, 1]);
+    assert.deepEqual([steady.read, steady.write], [1, 1]);
   });
 });

@@ -71,24 +71,24 @@ describe('availability during a failure', () => {
   it('survives an interruption that takes most of the failure', () => {
     const { available, steady } = during((atMs) => atMs < 2000 || atMs >= 5800);
     assert(available.all! < 0.5);
-    assert.deepEqual([steady?.stopped, steady?.afterMs], [[], 3790]);
+    assert.deepEqual([steady.stopped, steady.afterMs], [[], 3790]);
   });
 
   it('does not survive if operations begin to fail late', () => {
     const { available, steady } = during((atMs) => atMs < 5800);
     assert(available.all! > 0.5);
-    assert.deepEqual(steady?.stopped, ['reads', 'writes']);
+    assert.deepEqual(steady.stopped, ['reads', 'writes']);
   });
 
   it('counts the loss of a fifth of the writes as a stop, but not a stray error', () => {
-    assert.deepEqual(during((atMs) => atMs < 2000 || atMs % 100 !== 10).steady?.stopped, ['writes']);
+    assert.deepEqual(during((atMs) => atMs < 2000 || atMs % 100 !== 10).steady.stopped, ['writes']);
     const { steady } = during((atMs) => atMs !== 7010);
-    assert.deepEqual([steady?.stopped, steady?.afterMs], [[], 0]);
+    assert.deepEqual([steady.stopped, steady.afterMs], [[], 0]);
   });
 
   it('does not blame the failure for errors that were as common before it', () => {
     const { steady } = during((atMs) => atMs % 50 !== 0);
-    assert.deepEqual(steady?.stopped, []);
+    assert.deepEqual(steady.stopped, []);
     assert(steady.afterMs < 50);
   });
 
@@ -97,7 +97,7 @@ describe('availability during a failure', () => {
       () => true,
       (atMs) => (atMs >= 2000 && atMs < 3200 ? 3200 - atMs : 5),
     );
-    assert.deepEqual([steady?.stopped, steady?.afterMs], [[], 1200]);
+    assert.deepEqual([steady.stopped, steady.afterMs], [[], 1200]);
   });
 
   it('does not count operations that succeeded only after healing', () => {

@@ -10,7 +10,7 @@ import type {
 import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
 import { percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
-import { load, measured, results, subject, times } from './measured.ts';
+import { load, measured, results, subject, times, withTotals } from './measured.ts';
 import { assess } from '../../../../harness/bench/assessment.ts';
 import { compareWithBaseline } from '../../../../harness/bench/plan/regressions.ts';
 import { assessmentLines } from '../../../../harness/cli/bench/summary.ts';
@@ -156,7 +156,12 @@ describe('comparison with a baseline', () => {
       only({
         loads: [load({ readShare: 1 })],
         failures: [
-          { failure: 'node-down', goodput: 1, available: { read: 1, write, all: 1 }, recoveredMs: 0 },
+          withTotals({
+            failure: 'node-down',
+            goodput: 1,
+            available: { read: 1, write, all: 1 },
+            recoveredMs: 0,
+          }),
         ],
       }),
     );
@@ -204,7 +209,7 @@ describe('comparison with a baseline', () => {
     assert.deepEqual(regressionsSince(withErrors(0), withErrors(5)), []);
     const withNodeDown = (write: number) => {
       const available = { read: 1, write, all: (1 + write) / 2 };
-      const failure = { failure: 'node-down', goodput: 1, available, recoveredMs: 0 } as const;
+      const failure = withTotals({ failure: 'node-down', goodput: 1, available, recoveredMs: 0 });
       return results(subject('quorum', { sim: measured({ failures: [failure] }) }));
     };
     assert.deepEqual(

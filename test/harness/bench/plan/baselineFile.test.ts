@@ -36,8 +36,8 @@ describe('a baseline file', () => {
   });
 
   it('can be one that an earlier release wrote', () => {
-    const config = { sim: true, set: ['r=1', 'w=1'], sweep: [], seed: 1, isLegacy: true };
-    const now = planBench(config);
+    const config = { sim: true, set: ['r=1', 'w=1'], sweep: [], seed: 1 };
+    const now = planBench(readBaseline('test/harness/bench/plan/released').comparable(config));
     const earlier = baselineFor(now, 'test/harness/bench/plan/released');
     assert.deepEqual([earlier.subjects.length, newSince(earlier, resultsFor(now.subjects))], [1, []]);
   });

@@ -1,6 +1,8 @@
 /** Builders for benchmark results, with defaults for everything that a test does not set. */
+import { steadyStateInTotals } from '../../../../harness/bench/upgrade.ts';
 import type {
   BenchResults,
+  FailureResults,
   LoadResults,
   Measured,
   Percentiles,
@@ -9,7 +11,7 @@ import type {
 } from '../../../../harness/contract/bench.ts';
 
 export function percentiles(at: Partial<Percentiles['at']>): Percentiles {
-  const all = { p50: null, p90: null, p99: null, 'p99.9': null, ...at };
+  const all = { p50: null, p90: null, p95: null, p99: null, 'p99.9': null, ...at };
   return { meanMs: all.p50, at: all, curve: [], histogram: '' };
 }
 
@@ -50,6 +52,11 @@ export function measured(changes: Partial<Measured> = {}): Measured {
   };
 }
 
+/** A failure of which a test states only the totals. */
+export function withTotals(failure: Omit<FailureResults, 'steady'>): FailureResults {
+  return { ...failure, steady: steadyStateInTotals(failure) };
+}
+
 export function subject(name: string, modes: Pick<SubjectResults, 'sim' | 'real'>): SubjectResults {
   return {
     subject: { name, model: name.split(' ', 1)[0] ?? name, nodes: 3, options: {}, swept: {} },
@@ -63,6 +70,8 @@ export function results(...subjects: readonly SubjectResults[]): BenchResults {
     version: 1,
     seed: 1,
     repro: 'npm run bench -- --seed 1',
+    effort: 'long',
+    failureProbability: 0.01,
     network: { name: 'lan', places: ['here'], between: {} },
     subjects,
     comparisons: [],

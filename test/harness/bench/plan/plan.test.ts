@@ -45,12 +45,10 @@ describe('a benchmark plan', () => {
     );
   });
 
-  it('keeps the long form for sweeps, --full and legacy results, and one grid for a chosen protocol', async () => {
+  it('keeps the long form for sweeps and --full, and one grid for a chosen protocol', async () => {
     const cases: readonly (readonly [Partial<BenchConfig>, number, string])[] = [
       [{ sweep: ['r=1..n', 'w=1..n'] }, 9, 'long'],
       [{ full: true }, 18, 'long'],
-      [{ isLegacy: true }, 9, 'long'],
-      [{ isLegacy: true, real: true }, 3, 'long'],
       [{ set: ['readRepair=async'] }, 9, 'short'],
     ];
     for (const [flags, ...expected] of cases) {

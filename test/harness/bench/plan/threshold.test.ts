@@ -21,7 +21,7 @@ const found = results(
           all: times({ p50: 4, p99: 40 }, { count: 970, errors: 20, dropped: 10 }),
         }),
       ],
-      capacity: { perSecond: 900, clients: 8, steps: [] },
+      capacity: { perSecond: 900, clients: 8, steps: [], isSaturated: true },
       staleness: {
         fresh: [fresh],
         freshAfterMs: { measured: null, predicted: null },

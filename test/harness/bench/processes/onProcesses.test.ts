@@ -84,7 +84,7 @@ describe('a measurement on real processes', function () {
     // Reads fail only if they are sent to the dead node.
     assert.ok(write < 0.1 && read > 0.5, JSON.stringify(result));
     assert.equal(result?.recoveredMs, null);
-    assert.deepEqual(result.steady?.stopped, ['writes']);
+    assert.deepEqual(result.steady.stopped, ['writes']);
   });
 
   it('finds that reads with overlapping quorums are fresh immediately', async () => {

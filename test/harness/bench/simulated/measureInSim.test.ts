@@ -58,7 +58,7 @@ describe('a system in virtual time', () => {
 
   it('serves through proxies on a slow network', async () => {
     const { steady } = await failureOf(systemNamed('raft', '200ms', ['proxy=on']), half, 'node-down');
-    assert.deepEqual([steady?.read, steady?.write], [1, 1]);
+    assert.deepEqual([steady.read, steady.write], [1, 1]);
   });
 
   it('gives the same measurements every time', async () => {

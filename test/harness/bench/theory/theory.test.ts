@@ -161,7 +161,7 @@ function assertFailures(draw: Draw, { failures: [down, cut] }: Measured): void {
   const minority = Math.floor((draw.n - 1) / 2);
   if (minority === 0) return;
   assertAmong(draw.n - minority, cut?.steady);
-  assertAmong(minority, cut?.steady?.cutOff);
+  assertAmong(minority, cut?.steady.cutOff);
 }
 
 async function assertAgrees(draw: Draw): Promise<void> {

@@ -66,7 +66,8 @@ function foundIn(parts: readonly Part[], given: Given = {}): string {
   const other = given.other !== undefined && { other: { valid: given.other, anomalies: [] } };
   const results = {
     valid,
-    gaps: given.gaps,
+    gaps: given.gaps ?? [],
+    deciding: ['expectations', 'other'],
     checkers: { expectations: { ...verdict, valid }, ...other },
   } as unknown as Results;
   const found = promiseEvidence(results).brokenPromise?.item ?? verdict.anomalies[0]?.kind ?? 'unknown';

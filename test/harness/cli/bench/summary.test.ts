@@ -6,7 +6,7 @@ import { BenchSteps } from '../../../../harness/bench/steps.ts';
 import { assessmentLines, benchSummary } from '../../../../harness/cli/bench/summary.ts';
 import { assess } from '../../../../harness/bench/assessment.ts';
 import type { SubjectResults } from '../../../../harness/contract/bench.ts';
-import { load, measured, results, subject, times } from '../../bench/plan/measured.ts';
+import { load, measured, results, subject, times, withTotals } from '../../bench/plan/measured.ts';
 import { bothGrids } from '../../../reports/bench/bothGrids.ts';
 import { outcomeText } from '../../../../harness/cli/bench/outcome.ts';
 
@@ -18,7 +18,7 @@ describe('the summary of a benchmark', () => {
     const available = { read: 1, write: 0, all: 0.5 };
     const sim = measured({
       loads: [load({ read: times({ p50: 0.2, p99: 0.3 }), write: times({ p50: 5, p99: 32 }) })],
-      failures: [{ failure: 'node-down', goodput: 0.5, available, recoveredMs: null }],
+      failures: [withTotals({ failure: 'node-down', goodput: 0.5, available, recoveredMs: null })],
       verdict: { valid: true, linearizable: false, runs: 1 },
     });
     assert.deepEqual(linesOf(subject('quorum r=1 w=3', { sim })).slice(-2), [
@@ -126,7 +126,7 @@ describe('the summary of a benchmark', () => {
 
   it('names the subjects without data for a threshold, unless that is all of them', () => {
     const missing = { text: 'x', figure: { kind: 'throughput' }, comparison: '<', bound: 1 } as const;
-    const capacity = { perSecond: 9, clients: 1, steps: [] };
+    const capacity = { perSecond: 9, clients: 1, steps: [], isSaturated: true };
     const [one, other] = [subject('raft', { sim: measured() }), subject('crdt', { sim: measured() })];
     const known = subject('causal', { sim: measured({ capacity }) });
     const told = (...subjects: readonly ReturnType<typeof subject>[]): string =>

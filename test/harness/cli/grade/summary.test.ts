@@ -5,7 +5,13 @@ describe('the grading summary', () => {
   it('links to the class page, not to its folder', () => {
     assert.match(
       gradesSummary(
-        { version: 1, release: '1', sandbox: 'none', submissions: [] },
+        {
+          version: 1,
+          release: '1',
+          sandbox: 'none',
+          submissions: [],
+          reconciliation: { leftOver: [], submissions: 0, ungraded: [], dropped: [] },
+        },
         { out: '/a/grades', language: 'en' },
       ),
       /^results file:.*\/a\/grades\/index\.html$/m,
@@ -13,7 +19,13 @@ describe('the grading summary', () => {
   });
 
   it('exits with 0 only if every selected submission has its grade', () => {
-    const empty = { version: 1, release: '1', sandbox: 'none', submissions: [] } as const;
+    const empty = {
+      version: 1,
+      release: '1',
+      sandbox: 'none',
+      submissions: [],
+      reconciliation: { leftOver: [], submissions: 0, ungraded: [], dropped: [] },
+    } as const;
     const rubric = { title: 'Lab', hash: '', seeds: [] };
     const ana = {
       name: 'ana',

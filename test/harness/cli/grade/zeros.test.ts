@@ -56,7 +56,7 @@ describe('grading programs that never run', () => {
         assert.match(stdout, /does not build or start: cy$|overloaded: cy$/m);
 
         const book = readGradebook(at('out'))!;
-        assert.deepEqual(book.reconciliation?.withheld?.[0]?.cause, {
+        assert.deepEqual(book.reconciliation.withheld?.[0]?.cause, {
           kind: 'missing',
           name: 'absent_helpers',
         });

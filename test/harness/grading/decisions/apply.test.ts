@@ -182,7 +182,7 @@ describe("the teacher's decisions", () => {
 
   it('do not go to the namesake of a student who is not graded yet', async () => {
     const book = bookOf([{ ...bo, name: 'Li Wu_1_assignsubmission_file' }]);
-    const reconciliation = { ...book.reconciliation!, ungraded: ['Li Wu_2_assignsubmission_file'] };
+    const reconciliation = { ...book.reconciliation, ungraded: ['Li Wu_2_assignsubmission_file'] };
     writeGrades(folder(), { ...book, reconciliation }, { language: 'en' });
     writeFileSync(at('d.csv'), `${header}\nLi Wu,total,0,Late`);
     assert.match(summary(await decideGrades({ out: folder(), decisions: at('d.csv') })), /is ambiguous/);
@@ -270,7 +270,7 @@ describe("the teacher's decisions", () => {
 
   it('are kept in a copy if they were typed into grades.csv', () => {
     write([ana], []);
-    assert.equal(write([bo], []).reconciliation?.keptCsv, undefined);
+    assert.equal(write([bo], []).reconciliation.keptCsv, undefined);
     for (const number of [1, 2]) {
       writeFileSync(at('grades.csv'), `bo,${number}`);
       assert(summary(write([bo], [])).includes(`kept as: grades.edited-${number}.csv`));

@@ -198,7 +198,7 @@ describe('the mark that is entered', () => {
     assert.equal(Object.keys(released).length, 8);
     assert.deepEqual(cells(), { ...released, ...corrected });
     assert.deepEqual(
-      book.reconciliation!.changes!.map(({ submission, before }) => [submission, before!.entered!.mark]),
+      book.reconciliation.changes!.map(({ submission, before }) => [submission, before!.entered!.mark]),
       Object.entries({ ana: 5, dora: 4.67, eva: 0.23, fito: 0 }),
     );
   });

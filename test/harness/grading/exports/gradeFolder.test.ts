@@ -12,6 +12,7 @@ const book: Gradebook = {
   release: '1',
   sandbox: 'none',
   submissions: [submissionGrade('ana', [itemGrade('reads', 5, { why: { en: 'old', es: 'viejo' } })])],
+  reconciliation: { leftOver: [], submissions: 1, ungraded: [], dropped: [] },
 };
 
 describe('the grading output folder', () => {
@@ -71,7 +72,7 @@ describe('the marks in a folder', () => {
       write([ana, bo]);
       const before = ['gradebook.json', 'grades.csv'].map(read);
       assert.match(linesOf(change()), /kept .*: gradebook\.previous-1\.json; grades\.previous-1\.csv/);
-      assert.deepEqual(write([]).reconciliation?.keptMarks, [
+      assert.deepEqual(write([]).reconciliation.keptMarks, [
         'gradebook.previous-2.json',
         'grades.previous-2.csv',
       ]);
@@ -80,7 +81,7 @@ describe('the marks in a folder', () => {
 
   it('are not copied if they stay, rise or are joined by others', () => {
     for (const grades of [[ana], [ana], [ana, bo], [marked('ana', 6), bo]])
-      assert.equal(write(grades).reconciliation?.keptMarks, undefined);
+      assert.equal(write(grades).reconciliation.keptMarks, undefined);
   });
 
   it('are not entered in the class list while their maxima differ', () => {
@@ -90,6 +91,6 @@ describe('the marks in a folder', () => {
       linesOf(written),
       /maximum scores differ \(grade the whole class with one --rubric\): Ana; Bo/,
     );
-    assert.equal(write([ana, bo, marked('solution', 10, 10)]).reconciliation?.roster?.entered, 2);
+    assert.equal(write([ana, bo, marked('solution', 10, 10)]).reconciliation.roster?.entered, 2);
   });
 });

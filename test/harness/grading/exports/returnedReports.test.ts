@@ -102,7 +102,7 @@ describe('the reports that go back to students', () => {
     const book = await write([graded('Team 4')]);
     assert.deepEqual(readdirSync(at('student-reports')), ['Team 4.html']);
     assert(!existsSync(at('moodle-feedback.zip')));
-    assert.equal(book.reconciliation?.notReturned, undefined);
+    assert.equal(book.reconciliation.notReturned, undefined);
   });
 
   it("leave the teacher's own pages in their folder", async () => {

@@ -3,8 +3,9 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Rubric, RubricItem } from '../../../../harness/contract/grading.ts';
 import { readGradebook } from '../../../../harness/grading/exports/gradeFolder.ts';
+import { withRubricAmong } from '../../../../harness/grading/exports/upgrade.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
-import { rubricHash, upgradeHash } from '../../../../harness/grading/rubrics/identity.ts';
+import { rubricHash } from '../../../../harness/grading/rubrics/identity.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('the hash of a rubric', () => {
@@ -81,7 +82,7 @@ describe('a gradebook whose rubric hash includes the wording', () => {
   it('is recognised for a built-in rubric with the same tests, whose titles have changed since', () => {
     const old = readGradebook(join(released, 'builtin'))?.submissions[0] ?? assert.fail();
     const rubric = JSON.parse(readFileSync(join(released, 'builtin/rubric.json'), 'utf8')) as Rubric;
-    assert.equal(upgradeHash(old, [rubric]).rubric.hash, rubricHash(rubric));
+    assert.equal(withRubricAmong([rubric], old).rubric.hash, rubricHash(rubric));
   });
 
   it('is recognised for a rubric file, even a reworded one', async () => {

@@ -8,25 +8,33 @@ const grade = (name: string, hash = 'h'): SubmissionGrade => ({
 });
 const book = (submissions: readonly SubmissionGrade[], release = '1'): Gradebook => ({
   ...{ version: 1, release, sandbox: 'none', submissions },
+  reconciliation: { leftOver: [], submissions: submissions.length, ungraded: [], dropped: [] },
 });
 
 describe('gradebooks of shards', () => {
   it('merge into the gradebook that a single machine would produce', () => {
     const all = ['a', 'b', 'c', 'd'].map((name) => grade(name));
     const shards = [0, 1].map((part) => book(all.filter((_, at) => at % 2 === part)));
-    assert.deepEqual(mergeGradebooks(shards), book(all));
+    assert.deepEqual(mergeGradebooks(shards), {
+      version: 1,
+      release: '1',
+      sandbox: 'none',
+      submissions: all,
+    });
   });
 
   it('keep the first of two grades for the same files, and name every sandbox', () => {
     const again = { ...book([{ ...grade('a'), seconds: 2 }]), sandbox: 'bwrap' };
     assert.deepEqual(mergeGradebooks([book([grade('a')]), again]), {
-      ...book([grade('a')]),
+      version: 1,
+      release: '1',
       sandbox: 'none; bwrap',
+      submissions: [grade('a')],
     });
   });
 
   it('are rejected if a student has two rubrics, or a rubric has two sets of files', () => {
-    const mergeWith = (name: string, hash: string): Gradebook => {
+    const mergeWith = (name: string, hash: string) => {
       const rubric = { ...grade(name).rubric, hash, filesHash: 'f' };
       return mergeGradebooks([book([grade('a')]), book([{ ...grade(name), rubric }])]);
     };

@@ -206,7 +206,16 @@ describe('marking with a search', () => {
       submissionGrade('ana', graded({ broken: ['small/answered'], facts: crash }).grades),
       submissionGrade('ben', graded({ broken }).grades),
     ];
-    const { lists } = accountOf({ version: 1, release: '1', sandbox: 'none', submissions }, 'en');
+    const { lists } = accountOf(
+      {
+        version: 1,
+        release: '1',
+        sandbox: 'none',
+        submissions,
+        reconciliation: { leftOver: [], submissions: submissions.length, ungraded: [], dropped: [] },
+      },
+      'en',
+    );
     assert.deepEqual(lists.find(({ label }) => label.includes('cut short'))?.names, ['ana']);
   });
 });

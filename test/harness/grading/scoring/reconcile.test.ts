@@ -16,7 +16,13 @@ const named = (letters: string) => letters.split('').map((name) => ({ name }));
 const leftOver = [{ name: 'notes.txt' }];
 const classOf = (letters: string): FoundClass =>
   ({ submissions: named(letters), leftOver, files: letters.length + 1 }) as unknown as FoundClass;
-const old: Gradebook = { version: 1, release: '1', sandbox: 'none', submissions: [] };
+const old: Gradebook = {
+  version: 1,
+  release: '1',
+  sandbox: 'none',
+  submissions: [],
+  reconciliation: { leftOver: [], submissions: 0, ungraded: [], dropped: [] },
+};
 
 function bookOf(found: string, selected: string, graded: string, more: Partial<Grading> = {}): Gradebook {
   const accounts = reconcile({
@@ -78,7 +84,7 @@ describe('the accounts of a grading', () => {
   ];
   for (const [name, { shard, unfinished, reconciliation }, expected] of rows)
     it(`add up for ${name}`, () => {
-      const { files, submissions, ungraded, dropped } = reconciliation!;
+      const { files, submissions, ungraded, dropped } = reconciliation;
       const parts = [`${files} files`, `${submissions} found`];
       if (shard) parts.push(`shard ${shard.number}`);
       if (unfinished) parts.push(`unfinished ${unfinished.join()}`);
@@ -119,9 +125,8 @@ describe('shards', () => {
   const merge = (books: readonly Gradebook[]): void =>
     requireAllShards(new Map(books.map((book, at) => [`out${at}`, book])));
 
-  it('merge if all are there, counting a gradebook of an earlier release as any one', () => {
+  it('merge if all are there', () => {
     assert.doesNotThrow(() => merge([shardOf(2, 2), shardOf(1, 2, 'dcba'), bookOf('e', 'e', 'e')]));
-    assert.doesNotThrow(() => merge([shardOf(1, 2), old]));
   });
 
   const rejected: readonly (readonly [string, readonly Gradebook[], RegExp])[] = [

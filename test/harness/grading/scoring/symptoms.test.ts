@@ -87,7 +87,7 @@ describe('a directed test whose write was never read', () => {
   });
 
   it('shows only unavailability if the program stopped serving', () => {
-    const gaps = [...run.results.gaps!, { code: 'no-final', text: 'no final read' } as const];
+    const gaps = [...run.results.gaps, { code: 'no-final', text: 'no final read' } as const];
     assert(isOnlyUnavailable({ ...run.results, valid: 'unknown', gaps }));
   });
 });

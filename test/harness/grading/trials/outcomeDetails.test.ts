@@ -79,7 +79,7 @@ describe('the finding of a trial', () => {
     [
       'is set aside even if a step was not served',
       'stale-read',
-      { ...lacking('no-situation'), checkers: unserved.checkers },
+      { ...lacking('no-situation'), checkers: unserved.checkers, deciding: unserved.deciding },
       { ...setAside, isUnavailable: true },
     ],
     [

@@ -174,7 +174,7 @@ describe('a run in which a value crossed a cut', () => {
       );
       assert.deepEqual(others, []);
     }
-    assert.equal(resultsOf(steps, run).gaps![0]!.owner, 'setup');
+    assert.equal(resultsOf(steps, run).gaps[0]!.owner, 'setup');
   });
 
   it('is not passed over as a run of a search that had too little to check', () => {

@@ -54,7 +54,7 @@ describe('the evidence of a failover, after a held fault that', () => {
   for (const [title, held, more, untested, leavesGap] of rows)
     it(`${title}, ${leavesGap ? 'is missing' : 'suffices'}`, () => {
       const steps = [fault('pause'), ...held, write(1), heal, read(1)];
-      const { valid, failover, gaps = [] } = resultsOf(steps, { config, observed, ...more });
+      const { valid, failover, gaps } = resultsOf(steps, { config, observed, ...more });
       const ofFailover = gaps.filter(({ code }) => code === 'no-situation');
       assert.deepEqual(
         [valid, failover?.untested, ofFailover.map(({ owner, faults }) => ({ owner, faults }))],

@@ -70,7 +70,7 @@ describe('a partition of links that carried messages', () => {
   const steps = [fault('pause'), cut, ...shared];
 
   it('does not count if a node connected around them, and its command keeps the network', () => {
-    const { valid, gaps = [], repro } = resultsOf(steps, bypassed);
+    const { valid, gaps, repro } = resultsOf(steps, bypassed);
     const found = gaps.map(({ code, owner, faults }) => ({ code, owner, faults }));
     assert.deepEqual(
       [valid, found],

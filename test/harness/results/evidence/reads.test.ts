@@ -6,7 +6,7 @@ import { heal, read, resultsOf, times, write, type Step } from './runs.ts';
 const failing = (count: number, error: string, key = 'x'): Step =>
   times(count, read(null, { node: 'n3', error, key }));
 const served = read(1, { node: 'n3' });
-const gapsOf = ({ gaps = [] }: Results): string =>
+const gapsOf = ({ gaps }: Results): string =>
   gaps.map(({ code, owner, nodes }) => [code, owner, nodes].join(' ')).join();
 
 describe('the reads of a node', () => {

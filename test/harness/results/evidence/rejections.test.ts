@@ -52,8 +52,7 @@ function resultsOf(
   );
 }
 
-const lacking = ({ gaps = [] }: Results): readonly string[] =>
-  gaps.flatMap(({ operations = [] }) => operations);
+const lacking = ({ gaps }: Results): readonly string[] => gaps.flatMap(({ operations = [] }) => operations);
 
 describe('an operation that is always rejected', () => {
   for (const [what, checks] of [

@@ -78,7 +78,7 @@ export function resultsOf(steps: readonly Step[], more: RunChanges = {}): Result
 
 /** The texts of a run's gaps. The run must pass if there are none, and be unknown otherwise. */
 export function gapsIn(steps: readonly Step[], more?: RunChanges): readonly string[] {
-  const { valid, reasons, gaps = [] } = resultsOf(steps, more);
+  const { valid, reasons, gaps } = resultsOf(steps, more);
   assert.equal(valid, gaps.length === 0 ? true : 'unknown', reasons.join());
   assert.equal(reasons[0], gaps[0]?.text);
   return gaps.map(({ text }) => text);

@@ -1,9 +1,9 @@
 /** The boundaries of the evidence that updates had effects. sufficiency.test.ts tries it on whole runs. */
 import assert from 'node:assert/strict';
+import { upgradeTrial } from '../../../../harness/campaign/stored/shardTrial.ts';
 import type { Json } from '../../../../harness/base/json.ts';
 import { check } from '../../../../harness/check/library.ts';
 import { message } from '../../../../harness/contract/messages/index.ts';
-import type { Ledger } from '../../../../harness/contract/results.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { evidenceOfSeed, pooledGaps, sumOfEvidence } from '../../../../harness/results/evidence/campaign.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
@@ -85,14 +85,14 @@ describe('a run in which no key shows a second value', () => {
 describe('the stored seeds of an earlier release', () => {
   it('still need a view that changed', () => {
     const otherwise = { code: 'no-success', text: 'every view returned null' };
-    const unchanged = evidenceOfSeed(undefined, {
-      'view-changed': [{ seen: 0, due: 1, otherwise }],
-    } as Ledger);
+    const evidenceOf = (view: object) =>
+      evidenceOfSeed(undefined, upgradeTrial({ ledger: { 'view-changed': [view] } } as never).ledger);
+    const unchanged = evidenceOf({ seen: 0, due: 1, otherwise });
     assert.deepEqual(
       pooledGaps(unchanged).map(({ text }) => text),
       [otherwise.text],
     );
-    const changed = evidenceOfSeed(undefined, { 'view-changed': [{ seen: 1, due: 1 }] } as Ledger);
+    const changed = evidenceOf({ seen: 1, due: 1 });
     assert.deepEqual(pooledGaps(sumOfEvidence(unchanged, changed)), []);
   });
 });

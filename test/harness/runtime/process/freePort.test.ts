@@ -26,10 +26,4 @@ describe('free ports', () => {
       releasePort(port);
       await eventually('the other process reserves the port', reservedByChild);
     });
-
-  if (isLinux)
-    it('are reserved under the same name by every release', async () => {
-      const name = `@ordeal-port-${await freePort()}`.padEnd(108, '@');
-      assert.ok(readFileSync('/proc/net/unix', 'latin1').includes(` ${name}\n`));
-    });
 });

@@ -102,6 +102,8 @@ describe('the plan for a Maelstrom program', () => {
 describe('a challenge', () => {
   const flawless = {
     valid: true,
+    gaps: [],
+    deciding: ['set-full'],
     operations: { ok: 100, fail: 0, info: 0 },
     probes: {},
     checkers: { 'set-full': { stats: { stableLatencyMsP50: 1, stableLatencyMsP100: 1 } } },
