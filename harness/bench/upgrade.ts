@@ -24,7 +24,7 @@ export function upgradeJournal(
   const placed = version < 3 ? placedInTurn(question) : question;
   const config = version === 1 ? inLongForm(placed) : placed;
   const results = new Map<string, unknown>();
-  // Every run on real processes takes its rate from the capacities before it. Until 1.2.0, those were not repeated.
+  // Every run on real processes takes its rate from the capacities before it. Before 1.2.0, those were not repeated.
   let hasCurrentRate = true;
   for (const { step, result } of entries) {
     if (step.startsWith('capacity ')) hasCurrentRate = (result as Capacity).repetitions !== undefined;

@@ -8,7 +8,7 @@ export function upgradeResults(stored: StoredResults): Results {
   return { gaps: [], deciding: Object.keys(stored.checkers), ...stored };
 }
 
-/** The error that a node printed. Until 1.1.0, a gradebook did not store it, and this warning may have no code. */
+/** The error that a node printed. Earlier gradebooks did not store it, and this warning may have no code. */
 export function printedErrorIn({ warnings }: Results): string | undefined {
   return warnings.flatMap((warning) => /^\S+ printed: (.*)$/s.exec(warning)?.slice(1) ?? [])[0];
 }

@@ -18,7 +18,7 @@ export function upgradeGradebook(stored: Omit<Gradebook, 'reconciliation'> & Par
   return { ...book, submissions };
 }
 
-/** Until 1.1.0, a gradebook stored neither its language nor the marks that it entered, which it rounded with `toFixed`. */
+/** Before 1.1.0, a gradebook stored neither its language nor the marks that it entered, which it rounded with `toFixed`. */
 function withEntered(grade: SubmissionGrade, { language, reconciliation }: Gradebook): SubmissionGrade {
   const { scale, notEntered = [] } = reconciliation.roster ?? {};
   const [outOf, other] = scale?.maxima ?? [];
