@@ -356,10 +356,9 @@ const readers = [
   'harness/contract/messages/stored.ts',
   'harness/contract/messages/areas/retired.ts',
   // Scenarios and shards.
-  'harness/campaign/stored/scenarioFile.ts',
-  'harness/campaign/stored/origin.ts',
+  'harness/campaign/stored/upgradeScenario.ts',
+  'harness/campaign/stored/version1Draws.ts',
   'harness/campaign/stored/shardTrial.ts',
-  'harness/campaign/replay/outcome.ts',
   // Gradebooks, benchmarks and manifests.
   'harness/grading/exports/upgrade.ts',
   'harness/bench/upgrade.ts',

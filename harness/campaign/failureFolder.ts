@@ -6,7 +6,7 @@ import { withCoded } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import { createRunFolder, replayLine, scenarioPath, writeAtomically } from '../store/runFolder.ts';
 import { originalSchedulePath, scenarioFileFor } from './stored/scenarioFile.ts';
-import { planScenario } from './trials/scenario.ts';
+import { planScenario } from './trials/planScenario.ts';
 import type { Campaign } from './trials/trialPlan.ts';
 import { NodeOutput } from '../engine/nodeOutput.ts';
 import { resultsOf, writeResults } from '../engine/results.ts';

@@ -23,7 +23,6 @@ import { writeRunFolder, type Storage } from './failureFolder.ts';
 import type { ShrunkFailure, SimFailure, SimResult } from './result.ts';
 import type { RecordedRun } from './serve.ts';
 import { stepsOf } from './steps.ts';
-import { scriptedProfileOf } from './trials/scenario.ts';
 import { unansweredIn } from './unanswered.ts';
 import { unrepeatedRun } from './unrepeated.ts';
 import type { Workers } from './workers.ts';
@@ -144,7 +143,7 @@ export async function storeRun(
   const results = resultsIn(folder);
   const diagnosis = diagnosisOf(run, folder, results, storage.describeIn);
   const lines = keyLinesOf(run, results, storage.describeIn);
-  const hasRounds = scriptedProfileOf(run.scenario) !== undefined;
+  const hasRounds = run.scenario.script.kind === 'rounds';
   const steps = run.config.system === undefined || hasRounds ? [] : stepsOf(run.history);
   const stored: ShrunkFailure = withCoded({
     ...sizeOf(run),
@@ -165,8 +164,8 @@ function sizeOf({
   trial,
   history,
 }: RecordedRun): Pick<ShrunkFailure, 'nodes' | 'faults' | 'rounds' | 'operations' | 'finalOperations'> {
-  const { nodes, schedule } = scenario;
-  const rounds = scenario.rounds?.length;
+  const { nodes, schedule, script } = scenario;
+  const rounds = script.kind === 'rounds' ? script.steps.length : undefined;
   const events = faultEventsIn(history);
   const healed = events.find(({ kind }) => kind === 'heal')?.index ?? Infinity;
   const finalOperations = history.filter(({ type, index }) => type === 'invoke' && index > healed).length;

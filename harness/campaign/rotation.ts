@@ -20,7 +20,7 @@ import {
 import { roundsProfile, syncsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
 import { profileNameIn } from './trials/profileName.ts';
-import { directedProfile } from './trials/trialPlan.ts';
+import { directedProfile } from './trials/drawSeed.ts';
 
 type Planned = Pick<Plan, 'target' | 'model' | 'description' | 'config' | 'workload'>;
 
@@ -40,10 +40,12 @@ const timingFlags = [
 const conflictsPerOtherSeed = 2;
 
 /**
- * Which turns of rounds go to `laggards`. A program's seed of it costs one and a half of rounds, so a third turn would make other
- * bugs take over a fifth longer to find. A reference model gets so many seeds that one is enough.
+ * One scripted seed in so many is of `laggards`. A program's seed of it costs one and a half of rounds, so more would make other bugs
+ * take over a fifth longer to find. A reference model gets so many seeds that it needs fewer.
  */
-const laggardsTurns = { model: [4], program: [4, 13] };
+const laggardsPeriod = { model: 21, program: 9 };
+/** The first of them. It comes early, because a slow program gets few seeds. */
+const firstLaggardsTurn = 4;
 
 interface Flags extends Partial<Record<(typeof timingFlags)[number], string | number>> {
   readonly profile?: string;
@@ -69,8 +71,6 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
   const timed = timedRotationOf(planned, flags).filter((profile) => suits(profile, planned));
   const hasRounds = timing.length === 0 && planned.config.nodes > 1 && suits(roundsProfile, planned);
   let profiles = hasRounds ? withRounds(timed, planned, flags) : timed;
-  if (suitsLaggards(planned, flags)) profiles = withLaggards(profiles, planned);
-  if (flags.hasDefaultTimeLimit === true && !planned.target.isSimulatable) profiles = withVariants(profiles);
   if (timing.length === 0 && mergesConflicts(planned))
     profiles = profiles.flatMap((profile) => [
       profile,
@@ -104,35 +104,24 @@ function needsHeldFault(planned: Planned, hasRounds: boolean): boolean {
 function withRounds(timed: readonly SimProfile[], planned: Planned, flags: Flags): readonly SimProfile[] {
   const count = roundsPerTimedSeed(planned);
   if (count === 0) return [...timed, roundsProfile];
-  const turns = timed.flatMap((profile) => [profile, ...Array<SimProfile>(count).fill(roundsProfile)]);
+  const turns = timed.flatMap((profile, at) => [
+    profile,
+    ...Array.from({ length: count }, (_, turn) => scriptedProfileAt(at * count + turn, planned, flags)),
+  ]);
   if (!hasElections(planned) || flags.isSlow === true) return turns;
   // It finds late votes several times sooner than any other profile, so rounds must not crowd it out.
   const messages = choose('profile', timed, 'messages');
   return [...turns, ...Array<SimProfile>(count).fill(messages)];
 }
 
-/** A backlog takes as long as it takes, so a given time limit leaves it out. That also keeps the seeds of grading. */
-function suitsLaggards(planned: Planned, { hasDefaultTimeLimit }: Flags): boolean {
-  return hasDefaultTimeLimit === true && planned.config.nodes >= 3 && hasElections(planned);
-}
-
-/** They take turns of rounds, so that all other seeds keep their profiles. */
-function withLaggards(profiles: readonly SimProfile[], { target }: Planned): readonly SimProfile[] {
-  const taken = target.isSimulatable ? laggardsTurns.model : laggardsTurns.program;
-  let turn = 0;
-  return profiles.map((one) => (one === roundsProfile && taken.includes(turn++) ? laggardsProfile : one));
-}
-
-/**
- * In a program, `bytes` takes every turn of `messages`, which changes no run without binary messages. `syncs` takes every second
- * turn of rounds. A program without elections has only one such turn, and keeps it.
- */
-function withVariants(profiles: readonly SimProfile[]): readonly SimProfile[] {
-  let turn = 0;
-  return profiles.map((one) => {
-    if (one === bytes.base) return bytes;
-    return one === syncsProfile.base && turn++ % 2 === 1 ? syncsProfile : one;
-  });
+/** Backlogs and slow syncs take as long as they take, so a given time limit leaves them out. Only a program has syncs to slow down. */
+function scriptedProfileAt(turn: number, planned: Planned, { hasDefaultTimeLimit }: Flags): SimProfile {
+  const { target, config } = planned;
+  if (hasDefaultTimeLimit !== true) return roundsProfile;
+  const period = target.isSimulatable ? laggardsPeriod.model : laggardsPeriod.program;
+  if (turn % period === firstLaggardsTurn && config.nodes >= 3 && hasElections(planned))
+    return laggardsProfile;
+  return !target.isSimulatable && turn % 2 === 1 ? syncsProfile : roundsProfile;
 }
 
 function hasElections({ description }: Planned): boolean {

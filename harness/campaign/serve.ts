@@ -9,20 +9,22 @@ import type { SimTrace, StorageLimits } from '../contract/trace.ts';
 import { sessionsFor } from '../verdict/sessions.ts';
 import { includesFailure, storedFailuresOf, type StoredFailure } from './stored/failures.ts';
 import type { Constraints } from './trials/reductions.ts';
-import {
-  epilogueOf,
-  planScenario,
-  recordSeed,
-  scriptedProfileOf,
-  type RecordedSeed,
-  type Scenario,
-} from './trials/scenario.ts';
+import { profileOf } from './trials/drawSeed.ts';
+import { planScenario } from './trials/planScenario.ts';
+import type { Scenario } from './trials/scenario.ts';
 import { shrink, shrinkHurried, type Attempt, type ShrinkBudget } from './trials/shrink.ts';
 import { shrinkTest, type PlayedTest } from './trials/shrinkTest.ts';
 import { signatureOf } from './trials/signature.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import { Trace } from '../simulator/trace.ts';
-import { hurried, isScripted, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
+import {
+  hurried,
+  recordSeed,
+  withDrawnLoad,
+  type Campaign,
+  type RecordedSeed,
+  type TrialPlan,
+} from './trials/trialPlan.ts';
 import { simulatePlan, trialOf, type StallShape, type Trial } from './trials/trial.ts';
 import { resultsOf } from '../engine/results.ts';
 import { sendNote, serveTasks } from '../engine/workerPool.ts';
@@ -87,13 +89,12 @@ const serverAttemptsMin = 60;
 const freeOutputTimings = 8;
 
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
-function costOf({ campaign, options }: SimSubject, { steps }: Simulated, scenario: Scenario): number {
+function costOf({ campaign, options }: SimSubject, { steps }: Simulated, { script }: Scenario): number {
   if (campaign.target.isSimulatable) return steps;
   // So that a failure gets a few hundred attempts, since every step that is left is shown to a student.
-  if (scenario.actions !== undefined) return 500 + steps;
+  if (script.kind === 'search') return 500 + steps;
   // Rounds spend most of their steps on timers, which cost far less than requests.
-  if (scriptedProfileOf(scenario) !== undefined)
-    return options.isSlow === true ? 2000 + 3 * steps : 3 * steps;
+  if (script.kind === 'rounds') return options.isSlow === true ? 2000 + 3 * steps : 3 * steps;
   if (options.isSlow === true) return 6000 + 30 * steps;
   // Every run of a user's test loads its drivers or libraries again, which is most of the cost of a small one.
   return options.system === undefined ? 10 * steps : 3000 + 5 * steps;
@@ -176,10 +177,10 @@ const withUnrepeated = new WeakSet<SimSubject>();
 
 /** A run of a search has a history, but no messages or output. Its scenario generates the operations anew. */
 function untracedRecording({ campaign }: SimSubject, plan: TrialPlan, simulated: Simulated): RecordedRun {
-  const { seed, nodes, rate } = plan.config;
+  const { seed, nodes } = plan.config;
   const sized = campaign.variesSize ? { ...campaign, settings: { ...campaign.settings, nodes } } : campaign;
-  const scenario = { ...recordSeed(sized, seed).scenarioOf(simulated.history), operations: null, rate };
-  return recordingOf(plan, scenario, simulated, new Trace());
+  const { drawn, scenarioOf } = recordSeed(sized, seed);
+  return recordingOf(plan, withDrawnLoad(scenarioOf(simulated.history), drawn), simulated, new Trace());
 }
 
 /** Shrinks a seed and records it, with free output if the same failure shows that way. */
@@ -239,7 +240,7 @@ export async function shrinkSeed<Model extends System>(
 /** The same, for a caller that has run the seed's plan already. */
 export async function shrinkRun<Model extends System>(
   subject: SimSubject<Model>,
-  { plan, scenarioOf }: RecordedSeed<Model>,
+  { drawn, plan, scenarioOf }: RecordedSeed<Model>,
   original: Simulated,
   budget: ShrinkBudget,
 ): Promise<Scenario> {
@@ -264,10 +265,10 @@ export async function shrinkRun<Model extends System>(
   const scripted = {
     ...scenarioOf(original.history),
     ...(endsInEpilogue(trial, original)
-      ? epilogueOf(plan)
-      : isStall && !isScripted(plan) && { demandsProgress: true }),
+      ? { demandsCatchUp: drawn.demandsCatchUp, asksEdgeCases: drawn.asksEdgeCases }
+      : isStall && drawn.script.kind !== 'rounds' && { demandsProgress: true }),
   };
-  if (campaign.test !== undefined && plan.actions === undefined)
+  if (drawn.script.kind === 'test')
     return shrinkDirected(
       subject,
       scripted,
@@ -276,7 +277,7 @@ export async function shrinkRun<Model extends System>(
     );
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
   const reproduces = scripted.operations === null || (await attempt(scripted)).hasFailed;
-  const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
+  const scenario = reproduces ? scripted : withDrawnLoad(scripted, drawn);
   const { history, failure } = original;
   const failing = { scenario, history, failedNs: failure?.timeNs, failedNode: failure?.node };
   return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);

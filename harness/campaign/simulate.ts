@@ -9,7 +9,7 @@ import { maelstromProfile } from './trials/maelstromProfile.ts';
 import { otherReleaseWarning, profileNameIn } from './trials/profileName.ts';
 import { seedTrafficOf, Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
-import { profileOf } from './trials/trialPlan.ts';
+import { profileOf } from './trials/drawSeed.ts';
 import {
   describesRun,
   selectsProgram,

@@ -11,7 +11,7 @@ import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
 import { Workers } from './workers.ts';
 import { otherReleaseWarning, profileNameIn } from './trials/profileName.ts';
-import { directedProfile } from './trials/trialPlan.ts';
+import { directedProfile } from './trials/drawSeed.ts';
 
 export interface TestResult extends SimResult {
   readonly test: string;

@@ -17,7 +17,8 @@ import { quietPersonality } from '../simulator/personality.ts';
 import type { SimSubject } from './subject.ts';
 import { timedProfiles } from './trials/profiles.ts';
 import { trialOf, type Trial } from './trials/trial.ts';
-import { excessMessagesMax, hurried, planTrial, type Campaign } from './trials/trialPlan.ts';
+import { excessMessagesMax } from './trials/planScenario.ts';
+import { hurried, planTrial, type Campaign } from './trials/trialPlan.ts';
 
 /** A subject at the size of one seed. */
 export interface Sized {

@@ -10,7 +10,7 @@ import { isFolderOfRuns } from './replay/storedFailures.ts';
 import type { SimOptions } from './simulate.ts';
 import { faultsOfProfile } from './trials/ownFaults.ts';
 import { simProfiles } from './trials/profiles.ts';
-import { planScenario } from './trials/scenario.ts';
+import { planScenario } from './trials/planScenario.ts';
 import { profileNameIn } from './trials/profileName.ts';
 
 /** The options that a scenario fixes, besides `set`. Its program may be replaced (replay/replacement.ts). */

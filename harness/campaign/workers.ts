@@ -11,7 +11,8 @@ import { describeTarget } from '../contract/target.ts';
 import { HarnessError, UsageError } from '../contract/exit.ts';
 import { requireFunction } from '../engine/functionPlan.ts';
 import { watchdogReportIn } from '../guests/watchdog.ts';
-import { directedProfile, planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
+import { directedProfile, drawSeed, profileOf } from './trials/drawSeed.ts';
+import { planTrial, type Campaign } from './trials/trialPlan.ts';
 import type { StallShape, Trial } from './trials/trial.ts';
 import {
   runInPool,
@@ -304,12 +305,12 @@ export class Workers {
 }
 
 /** Rejects a test that does not apply before anything starts. */
-function selectedTests({ target }: Campaign<System>, { test, profile }: CampaignOptions): readonly string[] {
+function selectedTests(campaign: Campaign<System>, { test, profile }: CampaignOptions): readonly string[] {
   if (test === undefined && profileNameIn(profile) === directedProfile)
     throw new UsageError(message('directed-needs-test'));
   if (test === undefined) return [];
-  const tests = test === 'all' ? testsOf(target, simRuntime) : [test];
-  for (const name of tests) planTest(target, name, 0);
+  const tests = test === 'all' ? testsOf(campaign.target, simRuntime) : [test];
+  for (const name of tests) drawSeed({ ...campaign, test: name }, 0);
   return tests;
 }
 

@@ -69,11 +69,9 @@ export function withTimedPowerLosses<Planned extends Plan>(plan: Planned, prng: 
   return withAfterSends(timed, partOfPhase(config, 1 / 4, prng), prng);
 }
 
-/** For rounds of such a program. With `disk` among the faults, their kills are power losses. */
-export function withScriptedPowerLosses<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
-  const config = { ...plan.config, faults: [...new Set([...plan.config.faults, 'disk'])] };
-  const span = { atMs: 0, durationMs: Math.floor(phaseOf(config).endMs) };
-  return withAfterSends({ ...plan, config }, span, prng);
+/** For the rounds of such a program. */
+export function withPowerLossesAfterSends<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
+  return withAfterSends(plan, { atMs: 0, durationMs: Math.floor(phaseOf(plan.config).endMs) }, prng);
 }
 
 /** In most seeds, nodes also lose power just after they send (guests/powerLossAfterSend.ts). */

@@ -6,7 +6,14 @@ import { choose } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { nodesMinDefault } from '../directed/directedTest.ts';
-import { isUnitTest, namedTests, withExpectations, faultsIn, type DirectedTest } from '../directed/index.ts';
+import {
+  directedRun,
+  isUnitTest,
+  namedTests,
+  withExpectations,
+  faultsIn,
+  type DirectedTest,
+} from '../directed/index.ts';
 import { neededOptions } from '../directed/applicable.ts';
 import { withoutSteps } from '../directed/omissions.ts';
 import { optionName } from '../targets/modelOptions.ts';
@@ -59,7 +66,7 @@ export function planDirected<Model extends System>(
   if (isUnitTest(name) && plan.config.submission?.manifest.statement !== undefined)
     checkedStatement(plan.config);
   const workload = withExpectations(plan.workload, test, plan.config);
-  return { ...plan, workload, ...(omittedSteps && { omittedSteps }) };
+  return { ...plan, workload, scripted: (options) => directedRun(test, options) };
 }
 
 function withRequiredOptions(test: DirectedTest, settings: RunSettings, model: System): readonly string[] {

@@ -1,9 +1,6 @@
 /** Builds the run of a plan, in the same way for every command and both runtimes. */
 import { hookedFault } from '../contract/memberHooks.ts';
 import { stretchOf } from '../contract/pace.ts';
-import { directedRun, directedTestNamed } from '../directed/index.ts';
-import { withoutSteps } from '../directed/omissions.ts';
-import { roundsRun } from '../directed/rounds/roundsRun.ts';
 import { absencesMaxMs } from '../run/absences/absences.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { Runner } from '../run/runner.ts';
@@ -54,10 +51,5 @@ export function runnerOf(
     ...clients,
     profile,
   };
-  if (plan.scripted !== undefined) return plan.scripted(options);
-  if (plan.script !== undefined) return roundsRun(plan.script, options);
-  const test = directedTestNamed(config.test ?? '');
-  return test === undefined
-    ? new Runner(options)
-    : directedRun(withoutSteps(test, plan.omittedSteps), options);
+  return plan.scripted?.(options) ?? new Runner(options);
 }

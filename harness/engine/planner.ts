@@ -21,7 +21,6 @@ import {
   type SystemDescription,
 } from '../contract/systemDescription.ts';
 import { describeTarget } from '../contract/target.ts';
-import type { RoundsScript } from '../directed/rounds/roundsDirector.ts';
 import { briefFaults, splitFaults } from '../faults/briefFaults.ts';
 import { losesPower } from '../faults/disk.ts';
 import { possibleAmong, usualFaults } from '../faults/index.ts';
@@ -59,11 +58,7 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
   /** As in `RunnerOptions`. */
   readonly awaitsCatchUp?: boolean | undefined;
   readonly asksEdgeCases?: boolean | undefined;
-  /** The indexes of the steps of its directed test that are not played. */
-  readonly omittedSteps?: readonly number[] | undefined;
-  /** Set if rounds drive the run, instead of the schedule. */
-  readonly script?: RoundsScript;
-  /** Builds a run that some other script drives. */
+  /** Builds the run, if a script drives it instead of the workload and the schedule. */
   readonly scripted?: (options: RunnerOptions) => PlannedRun;
   /** The function that the runtime has to host for that run. */
   readonly testFunction?: LocatedFunction;
@@ -73,7 +68,7 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
 export interface PlanSettings extends RunSettings {
   /** The schedule of an earlier plan, which is used as it is. */
   readonly entries?: readonly ScheduleEntry[];
-  /** Replaces the default faults. Those that do not apply to the target are left out. */
+  /** Replaces the default faults, or joins those of `entries`. Those that do not apply to the target are left out. */
   readonly mix?: FaultMix;
   /** The random stream of the schedule. Default: one that is derived from the seed. */
   readonly scheduleStream?: Prng;
@@ -268,15 +263,20 @@ function planFaults(
 
   const loaded = loadedSchedule(settings, roster, model);
   const scripted = settings.directed ? [] : (settings.entries ?? (loaded && adapted(loaded)));
+  const applicable = describedFaults(target, decided.description, runtime);
   if (scripted !== undefined) {
-    const faults = settings.directed?.faults ?? [...new Set(scripted.map(({ fault }) => fault))];
+    const mixed = (settings.mix?.faults ?? []).filter(
+      (fault) => settings.faults !== undefined || isCoveredBy(applicable, fault),
+    );
+    const faults = settings.directed?.faults ?? [
+      ...new Set([...mixed, ...scripted.map(({ fault }) => fault)]),
+    ];
     requireInjectable(faults, target, runtime, name);
     // One schedule may serve several reference models. Those with a fixed membership skip its changes.
     if (!target.access.isHosted) requireMembership(scripted, model, { options, nodes }, runtime);
     return { faults, schedule: scripted };
   }
 
-  const applicable = describedFaults(target, decided.description, runtime);
   const mix = settings.faults === undefined ? settings.mix : undefined;
   const usual = usualFaults(
     decided.hasSituations && target.isSimulatable === true,

@@ -31,17 +31,11 @@ export interface SearchPlan<Model extends System> extends Plan<Model> {
   readonly actions: readonly SearchAction[];
 }
 
-/** Where the actions of a simulated run come from. */
-export interface SearchSource {
-  /** They replace those that the seed draws. */
-  readonly actions?: readonly SearchAction[] | undefined;
-}
-
-/** Throws UsageError. */
+/** `actions` replace those that the seed draws. Throws UsageError. */
 export function planSearch<Model extends System>(
   target: SystemUnderTest<Model>,
   runtime: RuntimeAbilities,
-  { actions }: SearchSource,
+  actions?: readonly SearchAction[],
 ): SearchPlan<Model> {
   return planActions(target, runtime, (...drawn) => actions ?? drawRun(...drawn));
 }

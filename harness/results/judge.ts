@@ -33,7 +33,7 @@ export interface JudgedPlan extends Pick<
   'config' | 'description' | 'model' | 'workload' | 'question' | 'inCampaign' | 'defaultFaults'
 > {
   /** A simulated run with the settings of a real one. The traffic of any other seed says nothing about a challenge. */
-  readonly isMeasured?: boolean;
+  readonly isMeasured?: boolean | undefined;
   readonly target?: {
     /** Adds metrics of the links' traffic. It must not change the verdict. */
     extendResults?(

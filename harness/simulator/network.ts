@@ -39,8 +39,8 @@ export interface NetworkConditions {
   readonly quietFromMs?: number;
   /** The run will set traps or watch for kinds of message, so every message is decoded and counted from the start. */
   readonly hasTraps?: true;
-  /** Binary messages get kinds of their own (../wire/binaryKinds.ts). Otherwise they all have the kind `bytes`. */
-  readonly learnsKinds?: true;
+  /** Binary messages all have the kind `bytes`, instead of those that ../wire/binaryKinds.ts learns. */
+  readonly hasOneBinaryKind?: true;
 }
 
 export type Duplicates = Pick<NetworkConditions, 'duplicateRatio' | 'duplicateLagMs'>;

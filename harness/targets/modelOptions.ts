@@ -1,4 +1,5 @@
 /** Validates `--model`, `--set` and `--bug`, the same way for every command. All functions throw UsageError. */
+import type { Prng } from '../base/prng.ts';
 import { models } from '../../nodes/index.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import { message, phraseOfError } from '../contract/messages/index.ts';
@@ -84,4 +85,19 @@ function withUsageErrors(options: () => OptionValues): OptionValues {
   } catch (error) {
     throw error instanceof OptionsError ? new UsageError(phraseOfError(error)) : error;
   }
+}
+
+/** Random values, as `name=value`, for the options that a reference model allows to vary and that nothing else sets. */
+export function randomOptions(
+  model: System,
+  { workload, set = [] }: { readonly workload: string; readonly set?: readonly string[] },
+  prng: Prng,
+): readonly string[] {
+  const needed = Object.keys(model.defaultsFor?.(workload) ?? {});
+  const fixed = new Set([...needed, ...set.map(optionName)]);
+  return model.options.flatMap(({ name, default: standard, vary }) => {
+    // Drawn even if it is fixed, so that setting one option does not change the others.
+    const value = vary && prng.pick([standard, ...vary]);
+    return value === undefined || fixed.has(name) ? [] : [`${name}=${value}`];
+  });
 }

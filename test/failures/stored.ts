@@ -6,11 +6,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import {
-  originalSchedulePath,
-  readScenario,
-  type ScenarioFile,
-} from '../../harness/campaign/stored/scenarioFile.ts';
+import { originalSchedulePath, readScenario } from '../../harness/campaign/stored/scenarioFile.ts';
 import { scenarioPath } from '../../harness/store/runFolder.ts';
 import type { SimResult } from '../../harness/campaign/result.ts';
 import { simulate, type SimOptions } from '../../harness/campaign/simulate.ts';
@@ -22,6 +18,8 @@ import { isBeingRegenerated, pathOf, searchVariable } from './names.ts';
 export type Search = SimOptions & Required<Pick<SimOptions, 'seed' | 'out'>>;
 
 interface StoredFailure {
+  /** That of the format of `scenario`. */
+  readonly version: number;
   readonly kind: string | null;
   readonly scenario: Scenario;
 }
@@ -41,7 +39,8 @@ export async function storedFailure(name: string, search: Search): Promise<SimRe
   assert(failure?.folder, `the search for ${name} stored no failure`);
   assert(failure.shrunk ?? !options.shrink, `the failure ${name} was not shrunk`);
   if (isBeingRegenerated(name)) {
-    const stored: StoredFailure = { kind: failure.kind, scenario: readScenario(failure.folder).scenario };
+    const { version, scenario } = readScenario(failure.folder);
+    const stored: StoredFailure = { version, kind: failure.kind, scenario };
     writeFileSync(pathOf(name), JSON.stringify(stored));
   }
   return result;
@@ -54,10 +53,10 @@ export async function storedFailure(name: string, search: Search): Promise<SimRe
 export async function replayStored(name: string, search: Search): Promise<SimResult> {
   const remedy = `npm run test:failures -- ${name}`;
   assert(existsSync(pathOf(name)), `the failure ${name} is not stored yet. Run: ${remedy}`);
-  const { kind, scenario } = JSON.parse(readFileSync(pathOf(name), 'utf8')) as StoredFailure;
+  const { kind, ...stored } = JSON.parse(readFileSync(pathOf(name), 'utf8')) as StoredFailure;
   const stale = (why: string): string =>
     `the stored failure ${name} ${why}. If the simulator or the program changed on purpose, run: ${remedy}`;
-  const result = await replay(scenario, search).catch((cause: unknown) => {
+  const result = await replay(stored, search).catch((cause: unknown) => {
     throw new Error(stale('cannot be replayed'), { cause });
   });
   const [failure] = result.failures;
@@ -66,9 +65,9 @@ export async function replayStored(name: string, search: Search): Promise<SimRes
   return result;
 }
 
-async function replay(scenario: Scenario, search: Search): Promise<SimResult> {
+async function replay(stored: Omit<StoredFailure, 'kind'>, search: Search): Promise<SimResult> {
   const { schedule, ...options } = (await openCampaign(search)).options;
-  const file: ScenarioFile = { version: 1, options, scenario };
+  const file = { ...stored, options };
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-stored-'));
   try {
     writeFileSync(scenarioPath(folder), JSON.stringify(file));

@@ -8,17 +8,29 @@ import type { BenchVerdict, Counterexample } from '../../contract/bench.ts';
 import { release } from '../../build/release.ts';
 import type { ScenarioFile } from '../../campaign/stored/scenarioFile.ts';
 import { referenceSubject, shrinkSeed, type SimSubject } from '../../campaign/serve.ts';
-import { planScenario, type Scenario } from '../../campaign/trials/scenario.ts';
+import { planScenario } from '../../campaign/trials/planScenario.ts';
+import type { Scenario, World } from '../../campaign/trials/scenario.ts';
 import { runTrial, simulatePlan, trialOf } from '../../campaign/trials/trial.ts';
 import { verdictFlags } from '../simulated/verdict.ts';
 import type { VirtualSystem } from '../simulated/virtualSystem.ts';
 import { claimsLinearizable } from '../verdicts.ts';
 import { scriptMs, scriptsFor, type Script } from '../../campaign/trials/quorumScripts.ts';
 import { message, phraseOf, withCoded } from '../../contract/messages/index.ts';
+import { quietPersonality } from '../../simulator/personality.ts';
 import { stepsOf } from './steps.ts';
 
-/** With this profile and seed, clocks agree, and messages and disks take well under a millisecond. */
-const calmWorld = { profile: 'partition', seed: 4 } as const;
+/** Clocks agree, and messages and disks take well under a millisecond. */
+const calmWorld: World = {
+  ...quietPersonality,
+  stream: 'counterexample',
+  network: {
+    latency: { minUs: 100, meanUs: 300, tailRatio: 0 },
+    lossRatio: 0,
+    duplicateRatio: 0,
+    ordered: true,
+  },
+  fsync: { minUs: 50, meanUs: 100, tailRatio: 0 },
+};
 
 /** Less than `sim` allows, because a grid may need it for many cells. */
 const shrinkBudget = { attempts: 400, steps: 200_000 };
@@ -36,7 +48,6 @@ export async function withCounterexample(
 
 async function scripted(system: VirtualSystem): Promise<Counterexample | undefined> {
   const { config } = system;
-  // All options are set, so that the seed varies none.
   const set = Object.entries(config.options).map(([name, value]) => `${name}=${value}`);
   const subject = await referenceSubject({ ...verdictFlags(system, 'linearizable'), set });
   for (const script of scriptsFor(config)) {
@@ -67,16 +78,20 @@ async function shrunk(
 
 function scenarioOf({ faults, operations }: Script, nodes: number): Scenario {
   return {
-    ...calmWorld,
+    seed: 4,
+    profile: 'partition',
+    world: calmWorld,
     timing: 0,
+    options: [],
     nodes,
     concurrency: new Set(operations.map(({ thread }) => thread)).size,
     timeLimitMs: scriptMs,
+    script: { kind: 'schedule' },
+    faults: [],
     schedule: faults.map((fault, id) => ({ ...fault, id, seed: String(id) })),
     operations,
     rate: null,
     hasFinalReads: false,
-    hasQuietNetwork: true,
   };
 }
 
@@ -90,7 +105,7 @@ function confirmed(
   const trial = trialOf(plan, simulated);
   if (trial.kind !== 'linearizable') return undefined;
   const explanation = phraseOf(trial, trial.explanation);
-  const contents: ScenarioFile = { version: 1, release: release(), hash: trial.hash, options, scenario };
+  const contents: ScenarioFile = { version: 2, release: release(), hash: trial.hash, options, scenario };
   const digest = createHash('sha256').update(JSON.stringify(contents)).digest('hex').slice(0, 8);
   const { r, w } = plan.config.options;
   const { wallSkewMs } = plan.personality;

@@ -10,7 +10,6 @@ export const laggardsProfile: SimProfile = {
   ...roundsProfile,
   name: 'laggards',
   meaning: 'a node is away until the others have compacted their logs, and then they need it',
-  learnsKinds: true,
   slowSyncsShare: 1 / 3,
   generate(prng) {
     const drawn = roundsProfile.generate(prng);

@@ -3,7 +3,7 @@ import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { selectsProgram } from '../campaign.ts';
 import type { SimOptions } from '../simulate.ts';
-import { planScenario } from '../trials/scenario.ts';
+import { planScenario } from '../trials/planScenario.ts';
 import { Workers } from '../workers.ts';
 import type { Debugged } from './debugTask.ts';
 import { programPathOf } from './replacement.ts';

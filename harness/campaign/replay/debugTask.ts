@@ -9,7 +9,8 @@ import type { ExpectedFailure } from './debuggedRun.ts';
 import type { Simulated } from '../../simulator/simulation.ts';
 import { Trace } from '../../simulator/trace.ts';
 import type { SimSubject } from '../subject.ts';
-import { planScenario, type Scenario } from '../trials/scenario.ts';
+import { planScenario } from '../trials/planScenario.ts';
+import type { Scenario } from '../trials/scenario.ts';
 import { judgeTrial, trialOf, type Trial } from '../trials/trial.ts';
 import { violationsOf } from '../violation.ts';
 

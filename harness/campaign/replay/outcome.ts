@@ -1,22 +1,10 @@
 /** Says what has become of a stored failure, from the runs of its replay. */
-import { basename, dirname } from 'node:path';
 import type { Validity } from '../../contract/verdict.ts';
-import { decidingVerdicts } from '../../results/standing.ts';
-import { readResults } from '../../store/runFolder.ts';
 import { summaryOf, type Replay, type ReplayStage } from '../result.ts';
 import type { StoredFailure } from '../stored/failures.ts';
 import type { ReplayedRun, Stage } from './retries.ts';
 
 export interface ReportedRun extends ReplayedRun, Pick<Stage, 'what'> {}
-
-/** The scenario of an earlier release does not say how it failed, but the rest of its run folder has the kind. */
-export function failureInResults(path: string): StoredFailure | undefined {
-  const results = readResults(basename(path) === 'scenario.json' ? dirname(path) : path);
-  if (results?.valid !== false) return undefined;
-  const violated = decidingVerdicts(results).find(([, { valid }]) => valid === false);
-  const kind = results.internalFailure?.kind ?? violated?.[0];
-  return kind === undefined ? undefined : { kind };
-}
 
 /** The run that shows the stored failure, or else the first that fails. */
 export function reportedRun(stages: readonly Stage[]): ReportedRun | undefined {

@@ -38,7 +38,8 @@ async function storeSession(
   const results = resultsIn(folder);
   const { valid, reasons, warnings, repro, coded, gaps } = results;
   const diagnosis = valid === false ? diagnosisOf(run, folder, results, storage.describeIn) : undefined;
-  const moves = run.scenario.moves?.length ?? 0;
+  const { script } = run.scenario;
+  const moves = script.kind === 'session' ? script.steps.length : 0;
   return {
     ...withRepro(result, repro),
     valid,

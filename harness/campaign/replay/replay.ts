@@ -14,9 +14,10 @@ import {
 import { withCaveat } from '../fallback.ts';
 import { isRepeatable, storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
 import { perMinute, simResultOf, withRepro, type SimResult } from '../result.ts';
-import { planScenario } from '../trials/scenario.ts';
+import { directedProfile } from '../trials/drawSeed.ts';
+import { planScenario } from '../trials/planScenario.ts';
 import { Workers } from '../workers.ts';
-import { failureInResults, reportedRun, reportOn, type ReportedRun } from './outcome.ts';
+import { reportedRun, reportOn, type ReportedRun } from './outcome.ts';
 import { replayPlayground } from './playground.ts';
 import {
   programPathOf,
@@ -27,7 +28,6 @@ import {
 } from './replacement.ts';
 import { retry, runUntilFound } from './retries.ts';
 import { replaySummary } from './summary.ts';
-import { directedProfile } from '../trials/trialPlan.ts';
 
 export interface ReplayOptions extends FindingOptions, Replacement, Pick<CampaignOptions, 'isolation'> {
   /** Replay only the scenario, even if it passes. */
@@ -41,7 +41,7 @@ export async function replayScenario(path: string, options: ReplayOptions): Prom
   const stored = openReplay(path, options);
   const { scenario, flags } = stored;
   return Workers.use(flags, options.signal, async (workers) => {
-    if (scenario.moves !== undefined) return replayPlayground(path, stored, workers, options);
+    if (scenario.script.kind === 'session') return replayPlayground(path, stored, workers, options);
     if (selectsProgram(flags)) requireSameWorkload(stored, workers);
     return withCaveat(await replayFailure(path, stored, workers, options), workers.fallback);
   });
@@ -61,7 +61,7 @@ export function openReplay(
 
 /** The options under which the scenario's seed gives the run that failed. The scenario itself overrides what they add. */
 function originalOptions(path: string, { options, scenario }: ScenarioFile): CampaignOptions {
-  if (scenario.moves !== undefined) return options;
+  if (scenario.script.kind === 'session') return options;
   if (options.test !== undefined) return { ...options, profile: directedProfile };
   // `latest` will point elsewhere once a failure is stored.
   const real = realpathSync(path);
@@ -89,8 +89,7 @@ async function replayFailure(
   workers: Workers,
   options: ReplayOptions,
 ): Promise<SimResult> {
-  const { scenario } = stored;
-  const expected = stored.failure ?? failureInResults(path);
+  const { scenario, failure: expected } = stored;
   const startedMs = performance.now();
   const exact = await runUntilFound('scenario', [scenario], { workers, expected });
   const speed = perMinute(exact.trials.length, startedMs);

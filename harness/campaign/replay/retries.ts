@@ -27,7 +27,7 @@ export interface Stage {
 }
 
 export interface Search {
-  readonly workers: Pick<Workers, 'options' | 'campaign' | 'record' | 'runSeed'>;
+  readonly workers: Pick<Workers, 'options' | 'record' | 'runSeed'>;
   /** Undefined if the scenario does not say how it failed. Any failure then ends the search. */
   readonly expected: StoredFailure | undefined;
 }
@@ -44,10 +44,13 @@ export async function retry(scenario: Scenario, search: Search): Promise<readonl
   const { isSlow, concurrency: given } = workers.options;
   const concurrency = typeof given === 'string' ? Number.parseInt(given, 10) * scenario.nodes : given;
   const count = isSlow ? slowCounts : counts;
-  if (workers.campaign.test !== undefined && scenario.actions === undefined) {
-    // The scenario was the original seed, and a test's seeds differ only in their timing.
-    const seeds = Array.from({ length: count.test }, (_, at) => ({ ...scenario, seed: seed + at + 1 }));
-    return [await runUntilFound('timings', seeds, search)];
+  if (scenario.script.kind === 'test') {
+    // A test's seeds differ only in their timing.
+    const others = Array.from({ length: count.test }, (_, at) => ({
+      ...scenario,
+      timing: scenario.timing + at + 1,
+    }));
+    return [await runUntilFound('timings', others, search)];
   }
   const timings = await runUntilFound('timings', otherTimings(scenario, count.scenario, concurrency), search);
   const original = await runOriginalSeed(seed, search);

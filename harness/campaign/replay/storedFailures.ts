@@ -52,7 +52,7 @@ function whyNotReplayed(path: string): SkippedRun['reason'] | undefined {
   const valid = readResults(path)?.valid;
   if (!existsSync(scenarioPath(path))) return valid === false ? 'real-failure' : 'no-failure';
   // A seed without a verdict was stored because it went wrong. A session is stored in any case.
-  const isSession = orElse(() => readScenario(path).scenario.moves !== undefined, false);
+  const isSession = orElse(() => readScenario(path).scenario.script.kind === 'session', false);
   return valid === true || (valid === 'unknown' && isSession) ? 'no-failure' : undefined;
 }
 

@@ -32,9 +32,10 @@ export function otherTimings(
   count: number,
   clientsMax = clientsMaxDefault,
 ): readonly Scenario[] {
+  const { script } = scenario;
   return Array.from({ length: count }, (_, at) => ({
     ...pacings[at % pacings.length]!(withAnyVisits(scenario), clientsMax),
-    ...(scenario.rounds && { rounds: shifted(scenario.rounds, at) }),
+    script: script.kind === 'rounds' ? { ...script, steps: shifted(script.steps, at) } : script,
     timing: scenario.timing + at + 1,
     hasFinalReads: true,
   }));

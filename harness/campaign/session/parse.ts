@@ -6,6 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type Json } from '../../base/json.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
+import type { Scenario } from '../trials/scenario.ts';
 import {
   linkMoveKinds,
   messageMoveKinds,
@@ -36,11 +37,8 @@ export function parseSession(json: unknown): Session {
 }
 
 /** The session in a scenario file. Throws UsageError. */
-export function sessionIn(
-  options: object,
-  scenario: Pick<Setup, 'seed' | 'nodes'> & { readonly timeLimitMs: number; readonly moves?: unknown },
-): Session {
-  const { seed, nodes, moves, timeLimitMs } = scenario;
+export function sessionIn(options: object, { seed, nodes, script, timeLimitMs }: Scenario): Session {
+  const moves = script.kind === 'session' ? script.steps : [];
   return parseSession({ setup: { ...options, seed, nodes }, moves, endUs: Math.round(timeLimitMs * 1000) });
 }
 

@@ -12,7 +12,7 @@ import { optionName } from '../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import { choose } from '../../text/choice.ts';
 import { planSeeded } from '../../engine/planner.ts';
-import type { TrialPlan } from '../trials/trialPlan.ts';
+import type { TrialPlan } from '../trials/simPlan.ts';
 import { concurrencyFor, inBackground } from './clients.ts';
 import { sessionWorkloads } from './requests.ts';
 import { unavailableOptions, type Move, type Session } from './session.ts';
@@ -67,6 +67,7 @@ export function planSession<Model extends System>(
     ...plan,
     config: { ...config, faults, concurrency: concurrencyFor(entrances.length) },
     workload: inBackground(workload, entrances.length),
+    script: { kind: 'session', steps: moves },
     simProfile: { name: 'playground' },
     personality,
     prng: createPrng(`playground/${setup.seed}`),

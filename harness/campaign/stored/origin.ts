@@ -18,7 +18,7 @@ export interface Origin {
   readonly roots: readonly string[];
   /** A copy of a root has this file in the same place. */
   readonly programFile: string;
-  /** Those of a submission. Earlier releases stored none. */
+  /** Those of a submission. */
   readonly traits?: Traits;
   /** The name of its repository on a server, if it has one. */
   readonly remote?: string;

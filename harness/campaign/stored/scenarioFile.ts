@@ -5,32 +5,17 @@ import { release } from '../../build/release.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { functionNamed } from '../../contract/functionName.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { scenarioPath } from '../../store/runFolder.ts';
 import { simulatedReference } from '../../targets/reference/simulated.ts';
 import { textOf } from '../../text/encoding.ts';
 import { selectsProgram, type CampaignOptions } from '../campaign.ts';
-import { roundsOfLapses, type Lapse } from '../laggards/lapse.ts';
 import type { RecordedRun } from '../serve.ts';
 import { sessionIn } from '../session/parse.ts';
 import { planSession } from '../session/sessionPlan.ts';
-import type { Scenario } from '../trials/scenario.ts';
-import type { StoredFailure } from './failures.ts';
-import { originOf, possiblePrograms, type Origin } from './origin.ts';
+import { originOf, possiblePrograms } from './origin.ts';
+import { upgradeScenario, type ScenarioFile } from './upgradeScenario.ts';
 
-export interface ScenarioFile {
-  readonly version: 1;
-  /** The release that stored it, and the hash of its run then. Earlier releases wrote neither. */
-  readonly release?: string;
-  readonly hash?: string;
-  readonly options: CampaignOptions;
-  /** Where it was written, if it names a program. Earlier releases wrote neither this field nor the next two. */
-  readonly origin?: Origin;
-  /** The workload of its operations. The options leave that to the program, unless the user chose it. */
-  readonly workload?: string;
-  readonly failure?: StoredFailure;
-  readonly scenario: Scenario;
-}
+export type { ScenarioFile } from './upgradeScenario.ts';
 
 /** A scenario file whose options name the program where it is now. */
 export interface OpenedScenario extends Omit<ScenarioFile, 'origin'> {
@@ -38,27 +23,13 @@ export interface OpenedScenario extends Omit<ScenarioFile, 'origin'> {
   readonly candidates?: readonly CampaignOptions[];
 }
 
-/** With these fields, earlier releases chose among their simulators. */
-const retiredFields: ReadonlySet<string> = new Set([
-  'revision',
-  'observesNodes',
-  'sparesKeys',
-  'knowsRegions',
-  'hasStrictSockets',
-  'hasDurableSetup',
-  'breaksFiles',
-  'followsProtocol',
-  'losesDirectWrites',
-  'slowsRetries',
-]);
-
 /** `folder` is the run's folder, which must exist. */
 export function scenarioFileFor(run: RecordedRun, given: CampaignOptions, folder: string): ScenarioFile {
   const options = absoluteOptions(given, run);
   const origin = originOf(options, realpathSync(folder));
   const [failure] = run.storedFailures;
   return {
-    version: 1,
+    version: 2,
     release: release(),
     hash: run.trial.hash,
     options,
@@ -80,28 +51,11 @@ export function readScenario(path: string): OpenedScenario {
     if (error instanceof SyntaxError) throw new UsageError(`${file} is not JSON: ${error.message}`);
     throw new UsageError(message('cli.nothing-to-replay', { error: messageOf(error) }));
   }
-  const problems = schemaProblems('scenario', stored);
-  if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);
-  const valid = stored as ScenarioFile;
   try {
-    return withProgramFound(
-      withValidSession({ ...valid, scenario: withLapsesAsRounds(withoutRetiredFields(valid.scenario)) }),
-      file,
-    );
+    return withProgramFound(withValidSession(upgradeScenario(stored, file)), file);
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(`${file} is malformed: ${error.message}`) : error;
   }
-}
-
-function withoutRetiredFields(scenario: Scenario): Scenario {
-  return Object.fromEntries(
-    Object.entries(scenario).filter(([name]) => !retiredFields.has(name)),
-  ) as Scenario;
-}
-
-/** Up to 1.2.0, the profile `laggards` stored its lapses. */
-function withLapsesAsRounds({ lapses, ...scenario }: Scenario & { lapses?: readonly Lapse[] }): Scenario {
-  return lapses === undefined ? scenario : { ...scenario, rounds: roundsOfLapses(lapses) };
 }
 
 /** `hash` is that of the replay. Undefined if this release stored the scenario, since only a changed program then changes its run. */
@@ -122,7 +76,7 @@ function withProgramFound({ origin, ...stored }: ScenarioFile, file: string): Op
 /** People pass sessions around, so one keeps only the playground's options. Others could build a program or read a file. */
 function withValidSession(stored: ScenarioFile): ScenarioFile {
   const { options, scenario } = stored;
-  if (scenario.moves === undefined) return stored;
+  if (scenario.script.kind !== 'session') return stored;
   if (selectsProgram(options))
     throw new UsageError('only a reference model can replay the moves of a playground');
   const session = sessionIn(options, scenario);

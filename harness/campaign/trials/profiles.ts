@@ -141,9 +141,8 @@ const messages: SimProfile = {
 export const bytes: SimProfile = {
   ...messages,
   name: 'bytes',
-  meaning: 'the same as messages, with kinds for binary messages',
+  meaning: 'another name for messages',
   base: messages,
-  learnsKinds: true,
 };
 
 /** The faults of the other timed profiles end within seconds, before a system with long timeouts has reacted. */

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { Op } from '../../contract/event.ts';
 import type { ScriptedOperation } from '../../generator/script.ts';
+import { quietNetwork } from '../../simulator/network.ts';
 import type { Scenario } from './scenario.ts';
 import { restartAll } from '../../faults/restartAll.ts';
 
@@ -137,8 +138,10 @@ export function* noSlowSyncs({ scenario: { slowSyncs, ...rest } }: Current): Ite
 
 export function* lessNoise(current: Current, { keepsFinalReads }: Constraints): Iterable<Scenario> {
   if (current.scenario.hasFinalReads && !keepsFinalReads) yield { ...current.scenario, hasFinalReads: false };
-  const { hasQuietNetwork, rounds } = current.scenario;
-  if (!hasQuietNetwork && rounds === undefined) yield { ...current.scenario, hasQuietNetwork: true };
+  const { world, script } = current.scenario;
+  const network = { ...world.network, ...quietNetwork };
+  if (script.kind === 'schedule' && JSON.stringify(network) !== JSON.stringify(world.network))
+    yield { ...current.scenario, world: { ...world, network } };
 }
 
 /**

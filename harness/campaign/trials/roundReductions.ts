@@ -2,9 +2,9 @@
 import { roundEvents, type Round } from '../../contract/round.ts';
 import { deltaDebug, type Constraints, type Current, type Reduction } from './reductions.ts';
 import { withoutIdleFields } from './randomRounds.ts';
-import type { Scenario } from './scenario.ts';
+import { roundsIn, withRounds, type Scenario } from './scenario.ts';
 
-const roundsOf = ({ scenario }: Current): readonly Round[] => scenario.rounds ?? [];
+const roundsOf = ({ scenario }: Current): readonly Round[] => roundsIn(scenario);
 
 /** The run is the same up to the failure, so this needs no luck. */
 export function* endAtFailure(current: Current, { keepsFinalReads }: Constraints): Iterable<Scenario> {
@@ -14,13 +14,13 @@ export function* endAtFailure(current: Current, { keepsFinalReads }: Constraints
   if (reached > roundsOf(current).length) return;
   const rounds = roundsOf(current).slice(0, reached);
   if (scenario.hasFinalReads || reached < roundsOf(current).length)
-    yield { ...scenario, rounds, hasFinalReads: false };
+    yield { ...withRounds(scenario, rounds), hasFinalReads: false };
 }
 
 export const fewerRounds: Reduction = (current) =>
   deltaDebug(
     () => roundsOf(current),
-    (rounds) => ({ ...current.scenario, rounds }),
+    (rounds) => withRounds(current.scenario, rounds),
   );
 
 /** Those that remove operations and faults come first. */
@@ -51,7 +51,7 @@ export function* simplerRounds(current: Current): Iterable<Scenario> {
         const rounds = before.map((round, at) =>
           isForAll || at === index ? simplified(round, simpler) : round,
         );
-        if (rounds.some((round, at) => round !== before[at])) yield { ...current.scenario, rounds };
+        if (rounds.some((round, at) => round !== before[at])) yield withRounds(current.scenario, rounds);
       }
 }
 

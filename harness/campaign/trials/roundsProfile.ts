@@ -1,7 +1,7 @@
 /** The profile whose faults end on what the system does (harness/contract/round.ts). */
 import type { Prng } from '../../base/prng.ts';
 import { quietNetwork, type NetworkConditions } from '../../simulator/network.ts';
-import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
+import { roundsConcurrency } from './planScenario.ts';
 import type { SimProfile } from './simProfile.ts';
 
 export const roundsProfile: SimProfile = {
@@ -11,10 +11,10 @@ export const roundsProfile: SimProfile = {
   generate: (prng) => ({
     nodes: prng.chance(0.75) ? 3 : 5,
     faults: ['partition', 'kill', 'pause'],
-    // Rounds are not timed, and each node has its own clients.
+    // Rounds are not timed.
     faultIntervalSeconds: 3600,
     rate: 0,
-    concurrency: '6n',
+    concurrency: roundsConcurrency,
     personality: {
       fsync: { minUs: 50, meanUs: 100, tailRatio: 0 },
       crashKeeps: 'nothing',
@@ -33,7 +33,6 @@ export const syncsProfile: SimProfile = {
   name: 'syncs',
   meaning: "rounds with more writes, in which some of a program's syncs outlast an election",
   base: roundsProfile,
-  learnsKinds: true,
   slowSyncsShare: 1,
 };
 
@@ -52,16 +51,8 @@ function networkOf(prng: Prng): NetworkConditions {
   return { latency: { ...latency, tailRatio: 0.1 }, lossRatio: 0, duplicateRatio: 0.2, ordered: false };
 }
 
-/**
- * A program may show its leader only by the kinds of its messages, which a network with traps tells apart. Only reference
- * models get delays as long as an election: a program's timeouts may be too short for those, and it would seem to stall.
- */
-export function networkFor(
-  { isSimulatable }: Pick<SystemUnderTest, 'isSimulatable'>,
-  network: NetworkConditions,
-  prng: Prng,
-): NetworkConditions {
-  if (!isSimulatable) return { ...network, hasTraps: true };
+/** Only reference models get delays as long as an election: a program's timeouts may be too short for those, and it would seem to stall. */
+export function networkFor(network: NetworkConditions, prng: Prng): NetworkConditions {
   if (network.ordered) return network;
   const latency = { ...network.latency, meanUs: prng.pick([4_000, 15_000, 30_000]) };
   return { ...network, latency, duplicateRatio: 0.4, duplicateLagMs: 1500 };

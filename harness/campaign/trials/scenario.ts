@@ -1,180 +1,91 @@
-/** A scenario spells out the faults and operations of one seed, so that they can be edited, stored and replayed. */
-import type { System } from '../../contract/system.ts';
-import type { SearchAction } from '../../directed/search/actions.ts';
-import { choose } from '../../text/choice.ts';
-import { edgeCaseEvent, type Op } from '../../contract/event.ts';
+/** A scenario is one simulated run as data. A seed draws it (drawSeed.ts), `planScenario` plays it, and users keep it. */
 import type { Round } from '../../contract/round.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
-import { isThreadPause, type ThreadPauses } from '../../contract/threadPauses.ts';
-import { asTriggered } from '../../faults/triggered.ts';
-import type { Invocation } from '../../generator/generator.ts';
-import { exhausted } from '../../generator/leaves.ts';
-import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
-import { quietNetwork } from '../../simulator/network.ts';
-import type { SlowSyncs } from '../../simulator/personality.ts';
-import { sessionIn } from '../session/parse.ts';
+import type { ThreadPauses } from '../../contract/threadPauses.ts';
+import type { SearchAction } from '../../directed/search/actions.ts';
+import type { ScriptedOperation } from '../../generator/script.ts';
+import type { NetworkConditions } from '../../simulator/network.ts';
+import type { Personality, SlowSyncs } from '../../simulator/personality.ts';
 import type { TimedMove } from '../session/session.ts';
-import { planSession } from '../session/sessionPlan.ts';
-import { maelstromProfile } from './maelstromProfile.ts';
-import { scriptedProfiles, timedProfiles } from './profiles.ts';
-import { limitedTo } from './randomRounds.ts';
-import { roundsProfile } from './roundsProfile.ts';
-import type { SimProfile } from './simProfile.ts';
-import { admitsDelays, isScripted, planTest, planTrial, type Campaign, type TrialPlan } from './trialPlan.ts';
 
+/**
+ * It holds everything that a profile decides, so that only the system, the user's flags and the simulator are left to shape its run.
+ * Any edit that keeps to scenario.schema.json can be played.
+ *
+ * Invariants: `operations`, `rate` and `bursts` act only under the script `schedule`, and the last two only if `operations` is null.
+ * `slowSyncs` and `threadPauses` act only under `rounds`. A test, a search and a session choose their own nodes, clients and faults.
+ */
 export interface Scenario {
-  /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
+  /** Seeds the workload's generator and the nodes. */
   readonly seed: number;
+  /** The profile that drew it. It names the original seed in commands, and has no effect on the run. */
   readonly profile: string;
-  /** Selects the random latencies and timeouts. 0 selects those of the seed. */
+  readonly world: World;
+  /** Selects other random latencies and timeouts of the world. 0 selects those that were drawn. */
   readonly timing: number;
+  /** The model's options that were drawn, as `name=value`. */
+  readonly options: readonly string[];
   readonly nodes: number;
   readonly concurrency: number;
   readonly timeLimitMs: number;
+  readonly script: Script;
+  /** The kinds of fault that it may inject, besides those in `schedule`. */
+  readonly faults: readonly string[];
   readonly schedule: readonly ScheduleEntry[];
-  /** Null if the workload's generator produces them, at `rate` per second. */
+  /** Null if the workload's generator produces them: in `bursts`, or else at `rate` per second. */
   readonly operations: readonly ScriptedOperation[] | null;
   readonly rate: number | null;
+  readonly bursts?: Bursts | undefined;
   readonly hasFinalReads: boolean;
-  /** If true, only faults lose, duplicate or reorder messages. */
-  readonly hasQuietNetwork: boolean;
+  /** Whether the cluster has to accept a write at the end. Listed operations may not last to show that it is stuck. */
+  readonly demandsProgress?: boolean;
+  /** Whether every node has to catch up at the end. */
+  readonly demandsCatchUp?: boolean | undefined;
+  /** Whether the workload's edge cases are played at the end. */
+  readonly asksEdgeCases?: boolean | undefined;
   /** Whether printing takes no virtual time and no random number, so that an added log line leaves the run as it is. */
   readonly hasFreeOutput?: boolean;
-  /** Stalls of a program's disks during the rounds. */
+  /** Stalls of a program's disks. */
   readonly slowSyncs?: SlowSyncs;
-  /** Pauses of its threads during them. */
-  readonly threadPauses?: ThreadPauses;
-  /** They replace the schedule and the operations. */
-  readonly rounds?: readonly Round[];
-  /** So do these, in the test `search`. */
-  readonly actions?: readonly SearchAction[];
-  /** The indexes of the steps of a directed test that are not played. */
-  readonly omittedSteps?: readonly number[];
-  /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
-  readonly demandsProgress?: boolean;
-  /** Whether every node has to catch up at the end. That can take long, so it is set only if the failure needs it. */
-  readonly demandsCatchUp?: boolean;
-  /** Whether the workload's edge cases are played at the end. It too is set only if the failure needs it. */
-  readonly asksEdgeCases?: boolean;
-  /** What a person did in the playground. They replace the schedule and the operations. */
-  readonly moves?: readonly TimedMove[];
+  /** Pauses of its threads. */
+  readonly threadPauses?: ThreadPauses | undefined;
 }
 
-/** Undefined if the scenario follows a schedule. */
-export function scriptedProfileOf({ profile, rounds }: Scenario): SimProfile | undefined {
-  if (rounds === undefined) return undefined;
-  return scriptedProfiles.find(({ name }) => name === profile) ?? roundsProfile;
+/** What drives the run. */
+export type Script =
+  /** The scenario's `schedule` and `operations`, by the clock. */
+  | { readonly kind: 'schedule' }
+  | { readonly kind: 'rounds'; readonly steps: readonly Round[] }
+  | { readonly kind: 'search'; readonly steps: readonly SearchAction[] }
+  /** What a person did in the playground. */
+  | { readonly kind: 'session'; readonly steps: readonly TimedMove[] }
+  /** The campaign's directed test or test function, without the steps at these indexes. */
+  | { readonly kind: 'test'; readonly omittedSteps: readonly number[] };
+
+/** The network, disks and clocks. What follows from the flags or the schedule is left out. */
+export interface World extends Pick<
+  Personality,
+  'client' | 'fsync' | 'crashKeeps' | 'start' | 'wallSkewMs' | 'preempts'
+> {
+  /** The name of the random stream that its latencies and timeouts come from. */
+  readonly stream: string;
+  readonly network: Omit<NetworkConditions, 'travel' | 'quietFromMs' | 'hasTraps'>;
 }
 
-/** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */
-export interface RecordedSeed<Model extends System> {
-  readonly plan: TrialPlan<Model>;
-  readonly scenarioOf: (history: readonly Op[]) => Scenario;
+/** A few operations that overlap (generator/bursts.ts). */
+export interface Bursts {
+  /** The name of the random stream of their times. */
+  readonly stream: string;
+  readonly count: number;
+  /** For a program of the ordinary pace. */
+  readonly seconds: number;
 }
 
-export function recordSeed<Model extends System>(
-  campaign: Campaign<Model>,
-  seed: number,
-): RecordedSeed<Model> {
-  const plan = planTrial(campaign, seed);
-  const { workload, config } = plan;
-  const invocations: Invocation[] = [];
-  const generator: typeof workload.generator = (options) =>
-    recording(workload.generator(options), (invocation) => invocations.push(invocation));
-  const scriptOf = (history: readonly Op[]): ScriptedOperation[] =>
-    history
-      .filter(({ type }) => type === 'invoke')
-      .flatMap(({ timeNs, process }, at) => {
-        const invocation = invocations[at];
-        const thread = Number(process) % config.concurrency;
-        return invocation === undefined ? [] : [{ ...invocation, atUs: timeNs / 1000, thread }];
-      });
-  return {
-    plan: { ...plan, workload: { ...workload, generator } },
-    scenarioOf: (history) => ({
-      seed,
-      profile: plan.simProfile.name,
-      timing: 0,
-      nodes: config.nodes,
-      concurrency: config.concurrency,
-      timeLimitMs: config.timeLimitSeconds * 1000,
-      schedule: asTriggered(config.schedule, history),
-      operations: workload.isAdaptive ? null : scriptOf(history),
-      rate: workload.isAdaptive ? config.rate : null,
-      hasFinalReads: true,
-      hasQuietNetwork: false,
-      ...(plan.personality.slowSyncs && { slowSyncs: plan.personality.slowSyncs }),
-      ...(history.some(isThreadPause) && { threadPauses: {} }),
-      ...(history.some(({ f }) => f === edgeCaseEvent) && epilogueOf(plan)),
-      ...(plan.script && { rounds: plan.script.rounds }),
-      ...(plan.actions && { actions: plan.actions, operations: null }),
-      ...(isScripted(plan) && {
-        operations: null,
-        timeLimitMs: 1000 * (campaign.settings.timeLimit ?? 1),
-      }),
-    }),
-  };
+/** Empty under any other script. */
+export function roundsIn({ script }: Scenario): readonly Round[] {
+  return script.kind === 'rounds' ? script.steps : [];
 }
 
-/** The fields with which a scenario keeps all that follows the final reads of this plan. */
-export function epilogueOf(plan: TrialPlan): Pick<Scenario, 'demandsCatchUp' | 'asksEdgeCases'> {
-  return { demandsCatchUp: true, ...(plan.asksEdgeCases === true && { asksEdgeCases: true }) };
-}
-
-export function planScenario<Model extends System>(
-  campaign: Campaign<Model>,
-  scenario: Scenario,
-): TrialPlan<Model> {
-  const { target } = campaign;
-  if (scenario.moves !== undefined) return planSession(target, sessionIn(target.settings, scenario));
-  const plan = planEvents(campaign, scenario);
-  const personality = {
-    ...plan.personality,
-    hasFreeOutput: scenario.hasFreeOutput === true,
-    slowSyncs: admitsDelays(plan) ? scenario.slowSyncs : undefined,
-    threadPauses: admitsDelays(plan) ? scenario.threadPauses : undefined,
-  };
-  // A scenario may have been shrunk or edited, so its figures would not be those of the challenge.
-  return { ...plan, personality, isMeasured: false };
-}
-
-function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: Scenario): TrialPlan<Model> {
-  const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
-  const { target } = campaign;
-  // A directed test is its own script.
-  if (campaign.test !== undefined) {
-    const plan = planTest(target, campaign.test, seed, {
-      actions: scenario.actions,
-      omittedSteps: scenario.omittedSteps,
-    });
-    return timing === 0 ? plan : { ...plan, prng: plan.prng.fork(`timing-${timing}`) };
-  }
-  const timeLimit = scenario.timeLimitMs / 1000;
-  const { rounds, hasFinalReads } = scenario;
-  const scriptedProfile = scriptedProfileOf(scenario);
-  const timed = scriptedProfile === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
-  const settings = { ...campaign.settings, nodes, timeLimit, ...timed };
-  const profiles = [
-    scriptedProfile ?? choose('profile', [...timedProfiles, maelstromProfile], scenario.profile),
-  ];
-  const plan = planTrial({ ...campaign, settings, profiles }, seed);
-  const { workload, personality, prng } = plan;
-  // The program may claim less than when the rounds were stored.
-  const survivable = rounds?.map((round) => limitedTo(plan.config.faults, round));
-  return {
-    ...plan,
-    ...(survivable && { script: { rounds: survivable, hasEnding: hasFinalReads } }),
-    ...(scenario.demandsProgress === true && plan.stalls && { stalls: { atEnd: 'always' } }),
-    asksEdgeCases: scenario.asksEdgeCases === true && plan.asksEdgeCases,
-    awaitsCatchUp: scenario.demandsCatchUp === true && plan.awaitsCatchUp,
-    workload: {
-      ...workload,
-      ...(operations !== null && { generator: () => scripted(operations, workload.precondition) }),
-      ...(!hasFinalReads && { finalGenerator: () => exhausted }),
-    },
-    personality: scenario.hasQuietNetwork
-      ? { ...personality, network: { ...personality.network, ...quietNetwork } }
-      : personality,
-    prng: timing === 0 ? prng : prng.fork(`timing-${timing}`),
-  };
+export function withRounds(scenario: Scenario, steps: readonly Round[]): Scenario {
+  return { ...scenario, script: { kind: 'rounds', steps } };
 }

@@ -16,15 +16,18 @@ const shortSeriesMax = 8;
 /** The least part of a longer one that is removed. A failure that needs a size would make each finer attempt a waste. */
 const seriesPartMin = 1 / 8;
 
-function actionsOf({ scenario }: Current): readonly SearchAction[] {
-  return scenario.actions ?? [];
+function actionsOf({ scenario: { script } }: Current): readonly SearchAction[] {
+  return script.kind === 'search' ? script.steps : [];
+}
+
+function withActions({ scenario }: Current, steps: readonly SearchAction[]): Scenario {
+  return { ...scenario, script: { kind: 'search', steps } };
 }
 
 /** The run is the same up to the failure, so this needs no luck. */
 function* endAtFailure(current: Current): Iterable<Scenario> {
   const played = brokenPromiseIn(current.history)?.played ?? Infinity;
-  if (played < actionsOf(current).length)
-    yield { ...current.scenario, actions: actionsOf(current).slice(0, played) };
+  if (played < actionsOf(current).length) yield withActions(current, actionsOf(current).slice(0, played));
 }
 
 /** Most failures need only the requests on their own key. */
@@ -39,7 +42,7 @@ function* oneKey(current: Current): Iterable<Scenario> {
 }
 
 function* ifChanged(current: Current, actions: readonly SearchAction[]): Iterable<Scenario> {
-  if (JSON.stringify(actions) !== JSON.stringify(actionsOf(current))) yield { ...current.scenario, actions };
+  if (JSON.stringify(actions) !== JSON.stringify(actionsOf(current))) yield withActions(current, actions);
 }
 
 /** What is left of an action with only these of its requests. */
@@ -86,7 +89,7 @@ function* shorterSeries(current: Current): Iterable<Scenario> {
       const count = Math.ceil(part * action.series.length);
       for (const series of part === 1 ? [[]] : [action.series.slice(0, -count), action.series.slice(count)])
         if (actionsOf(current) === actions)
-          yield { ...current.scenario, actions: actions.with(at, { ...action, series }) };
+          yield withActions(current, actions.with(at, { ...action, series }));
       if (actionsOf(current) === actions) part /= 2;
     }
 }
@@ -118,7 +121,7 @@ const smallValues = eachRequest((request) =>
 const fewerActions: Reduction = (current) =>
   deltaDebug(
     () => actionsOf(current),
-    (actions) => ({ ...current.scenario, actions }),
+    (actions) => withActions(current, actions),
   );
 
 function faultsOf(action: SearchAction): readonly DrawnFault[] {
@@ -137,7 +140,7 @@ function fewerFaultsBy(nameOf: (fault: DrawnFault) => string): Reduction {
           ? { ...action, interrupt: { ...action.interrupt, faults } }
           : action;
       });
-      yield { ...current.scenario, actions };
+      yield withActions(current, actions);
     }
   };
 }
@@ -147,7 +150,7 @@ function* noLevels(current: Current): Iterable<Scenario> {
   for (const [at, action] of actionsOf(current).entries()) {
     if (!('send' in action) || (action.level ?? action.omits) === undefined) continue;
     const { level: _, omits: __, ...plain } = action;
-    yield { ...current.scenario, actions: actionsOf(current).with(at, plain) };
+    yield withActions(current, actionsOf(current).with(at, plain));
   }
 }
 

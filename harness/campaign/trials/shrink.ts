@@ -81,7 +81,7 @@ export async function shrink(
   budget: ShrinkBudget,
 ): Promise<Scenario> {
   const { scenario } = failing;
-  const rounds = scenario.actions === undefined ? retriesByRound : searchRetries;
+  const rounds = scenario.script.kind === 'search' ? searchRetries : retriesByRound;
   const located = await runStage(firstStage, failing, constraints, attempt, budget);
   const small = await runStage(
     { reductions: reductionsOf(scenario), rounds },
@@ -186,9 +186,9 @@ export async function shrinkHurried(
   return failing.scenario;
 }
 
-function reductionsOf({ rounds, actions }: Scenario): readonly Reduction[] {
-  if (actions !== undefined) return searchReductions;
-  return rounds === undefined ? timedReductions : roundReductions;
+function reductionsOf({ script }: Scenario): readonly Reduction[] {
+  if (script.kind === 'search') return searchReductions;
+  return script.kind === 'rounds' ? roundReductions : timedReductions;
 }
 
 /** Every second timing also retargets the faults, since the cluster or its leader may have changed. */
@@ -197,13 +197,7 @@ function retimed(scenario: Scenario, timing: number): Scenario {
   return { ...scenario, timing, schedule: timing % 2 === 0 ? retargeted : scenario.schedule };
 }
 
-function sizeOf({ scenario, history }: Current): number {
-  const { nodes, schedule, rounds = [], actions = [] } = scenario;
-  return (
-    nodes +
-    schedule.length +
-    rounds.length +
-    actions.length +
-    history.filter(({ type }) => type === 'invoke').length
-  );
+function sizeOf({ scenario: { nodes, schedule, script }, history }: Current): number {
+  const steps = 'steps' in script ? script.steps.length : 0;
+  return nodes + schedule.length + steps + history.filter(({ type }) => type === 'invoke').length;
 }

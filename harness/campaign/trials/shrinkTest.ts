@@ -37,7 +37,8 @@ export async function shrinkTest(
   )) {
     if (++attempts > attemptsMax) break;
     const omitted = omissible.filter((key) => !keys.includes(key));
-    const candidate = { ...whole, omittedSteps: stepsOnKeys(test, omitted, failed) };
+    const omittedSteps = stepsOnKeys(test, omitted, failed);
+    const candidate: Scenario = { ...whole, script: { kind: 'test', omittedSteps } };
     const played = await play(candidate);
     if (played === undefined || failureOf(played)?.signature !== wanted.signature) continue;
     kept = keys;

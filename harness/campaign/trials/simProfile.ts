@@ -29,8 +29,6 @@ export interface SimProfile {
   readonly variesLoad?: true;
   /** Its seeds draw the same as this profile's, so they differ only in a program that notices what is added. */
   readonly base?: SimProfile;
-  /** Its seeds learn the kinds of binary messages. The older profiles do not, since that would change their runs. */
-  readonly learnsKinds?: true;
   /** The share of a program's seeds in which some syncs outlast an election. */
   readonly slowSyncsShare?: number;
   generate(prng: Prng): RunParameters;

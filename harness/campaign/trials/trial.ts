@@ -42,7 +42,7 @@ import { replaySession } from '../session/sessionRun.ts';
 import { seedAccount, type SeedAccount } from './account.ts';
 import { isAboutMaelstrom, isAboutResponses, isCalmStorm } from './gaveUp.ts';
 import { outcomeOfRun } from './outcome.ts';
-import { isScripted, planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
+import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../../faults/faultReports.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
@@ -191,13 +191,13 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   const { history, hash, probes, sampled } = simulated;
   const events = faultEventsIn(history);
   // Rounds need not know the leader. Nor does each short seed if it is fixed, since there is no failover to miss.
-  const isRounds = plan.config.test === undefined && isScripted(plan);
+  const isRounds = plan.script.kind === 'rounds';
   const aim =
     isRounds || plan.config.failover === 'fixed-leader' ? 'none' : leaderAimOf(plan.config, plan.description);
   const faults = seedFaults(plan, history, results.ledger);
   const counted = outcomeOfRun(results, simulated, {
     hasFault: faults.injected.length > 0,
-    isGenerated: plan.actions !== undefined,
+    isGenerated: plan.script.kind === 'search',
   });
   // Other seeds cannot make up for the one that decides a challenge.
   const outcome = plan.isMeasured && isVacuous(counted) ? 'missed' : counted;

@@ -10,8 +10,8 @@ import {
   type SimSubject,
 } from '../../campaign/serve.ts';
 import { gradingLimits } from '../../campaign/storageLimits.ts';
-import { recordSeed } from '../../campaign/trials/scenario.ts';
-import { excessMessagesMax } from '../../campaign/trials/trialPlan.ts';
+import { excessMessagesMax } from '../../campaign/trials/planScenario.ts';
+import { recordSeed } from '../../campaign/trials/trialPlan.ts';
 import { stallKind } from '../../contract/results.ts';
 import { fatalFailures } from '../trials/outcome.ts';
 import { findingOf, type SimFinding, type SimTask } from './tasks.ts';
@@ -50,7 +50,7 @@ export async function runToStore(subject: SimSubject, task: SimTask): Promise<St
 async function recordWhole(subject: SimSubject, task: SimTask): Promise<StoredRun | undefined> {
   if (subject.campaign.test === undefined) return undefined;
   const { plan, scenarioOf } = recordSeed(subject.campaign, task.seed);
-  if (plan.actions !== undefined && task.skipsShrinking !== true) return undefined;
+  if (plan.script.kind === 'search' && task.skipsShrinking !== true) return undefined;
   const trace = traceFor(subject, plan, gradingLimits);
   const simulated = await limitedBy(task, subject).simulate(plan, trace);
   const finding = findingOf(plan, simulated);

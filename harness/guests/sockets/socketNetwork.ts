@@ -405,7 +405,7 @@ export class SocketNetwork {
   }
 
   private learnsKindOf(decoded: JsonObject | null): boolean {
-    return this.parts.personality.network.learnsKinds === true && decoded !== null && isBinary(decoded);
+    return this.parts.personality.network.hasOneBinaryKind !== true && decoded !== null && isBinary(decoded);
   }
 
   private hasLink(from: NodeId, to: NodeId): boolean {

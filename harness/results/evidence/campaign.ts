@@ -28,7 +28,7 @@ export interface SeedFaults {
 
 interface SeedPlan extends Pick<RunFacts, 'description' | 'config' | 'defaultFaults'> {
   /** The faults of the seed's profile. Absent if the user chose the faults. */
-  readonly profileFaults?: readonly string[];
+  readonly profileFaults?: readonly string[] | undefined;
 }
 
 /** One seed can miss a fault by chance, for example if no leader exists just then. This many seeds cannot. */

@@ -4,8 +4,9 @@ import { withDefaults, type CampaignOptions } from '../../../harness/campaign/ca
 import { openProgram } from '../../../harness/campaign/programCampaign.ts';
 import type { RecordedRun } from '../../../harness/campaign/serve.ts';
 import { simulate } from '../../../harness/campaign/simulate.ts';
-import { planScenario, recordSeed, type Scenario } from '../../../harness/campaign/trials/scenario.ts';
-import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
+import { planScenario } from '../../../harness/campaign/trials/planScenario.ts';
+import { withRounds } from '../../../harness/campaign/trials/scenario.ts';
+import { planTrial, recordSeed } from '../../../harness/campaign/trials/trialPlan.ts';
 import { Workers } from '../../../harness/campaign/workers.ts';
 import { whyNoProgress } from '../../../harness/contract/replication.ts';
 import { rosterOf } from '../../../harness/contract/roster.ts';
@@ -40,7 +41,7 @@ const failover: Round = {
 async function afterTwoFailovers(described: Partial<CampaignOptions>): Promise<RecordedRun> {
   const options = withDefaults({ ...described, profile: 'rounds', nodes: 3 });
   const { campaign } = await openProgram(options);
-  const scenario: Scenario = { ...recordSeed(campaign, 1).scenarioOf([]), rounds: [failover, failover] };
+  const scenario = withRounds(recordSeed(campaign, 1).scenarioOf([]), [failover, failover]);
   const recorded = await Workers.use(options, undefined, (workers) =>
     workers.record({ kind: 'replay', scenario }),
   );
@@ -127,7 +128,7 @@ describe('a test of Raft', function () {
     const options = withDefaults({ ...descriptions.test('none'), profile: 'rounds' });
     const { campaign } = await openProgram(options);
     const scenario = recordSeed(campaign, 1).scenarioOf([]);
-    assert.deepEqual(schemaProblems('scenario', { version: 1, options, scenario }), []);
+    assert.deepEqual(schemaProblems('scenario', { version: 2, options, scenario }), []);
     assert.equal(whyNoProgress(planScenario(campaign, scenario).description), undefined);
   });
 });

@@ -8,9 +8,9 @@ import {
 } from '../../../harness/campaign/campaign.ts';
 import { simResultOf, summaryOf, type SimResult } from '../../../harness/campaign/result.ts';
 import { simulate } from '../../../harness/campaign/simulate.ts';
-import { planScenario, recordSeed } from '../../../harness/campaign/trials/scenario.ts';
+import { planScenario } from '../../../harness/campaign/trials/planScenario.ts';
+import { recordSeed, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import { judgeTrial, runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
-import type { Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import { campaignSummary } from '../../../harness/cli/sim/summary.ts';
 import { faultEventsIn } from '../../../harness/contract/faultEvent.ts';
 import type { Sighting } from '../../../harness/contract/results.ts';

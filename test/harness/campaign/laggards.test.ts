@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
+import { roundsIn } from '../../../harness/campaign/trials/scenario.ts';
 import { fieldsOf } from '../../../harness/base/json.ts';
 import { campaignOf, withDefaults, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { record, shrinkSeed } from '../../../harness/campaign/serve.ts';
 import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';
-import { recordSeed } from '../../../harness/campaign/trials/scenario.ts';
+import { planTrial, recordSeed } from '../../../harness/campaign/trials/trialPlan.ts';
 import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
-import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import { inEnglish, type Phrase } from '../../../harness/contract/messages/index.ts';
 import { roundEvents } from '../../../harness/contract/round.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
@@ -54,7 +54,7 @@ describe('laggards', () => {
     const subject = subjectOf({});
     const { plan, scenarioOf } = recordSeed(subject.campaign, 2);
     const { history, hash } = simulatePlan(plan);
-    const file = { version: 1, options: subject.options, scenario: scenarioOf(history) };
+    const file = { version: 2, options: subject.options, scenario: scenarioOf(history) };
     const stored = JSON.parse(JSON.stringify(file)) as typeof file;
     assert.deepEqual(schemaProblems('scenario', stored), []);
     assert.equal((await record(subject, stored.scenario)).trial.hash, hash);
@@ -64,7 +64,7 @@ describe('laggards', () => {
     const subject = subjectOf({ bug: 'ack-before-commit', nodes: 3 });
 
     const scenario = await shrinkSeed(subject, 1, { attempts: 30, steps: Infinity });
-    assert(scenario.rounds!.length < 5);
+    assert(roundsIn(scenario).length < 5);
     assert.notEqual((await record(subject, scenario)).trial.kind, null);
   });
 

@@ -7,7 +7,7 @@ import type { SimResult } from '../../../harness/campaign/result.ts';
 import { mergeShards, readShard } from '../../../harness/campaign/shards.ts';
 import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';
 import { simulateTests } from '../../../harness/campaign/simulateTests.ts';
-import { readScenario, type ScenarioFile } from '../../../harness/campaign/stored/scenarioFile.ts';
+import type { ScenarioFile } from '../../../harness/campaign/stored/scenarioFile.ts';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import { scenarioPath } from '../../../harness/store/runFolder.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
@@ -114,16 +114,6 @@ describe('what another release has stored', function () {
       aboutRelease(await replayed({ ...file, release: '0.9.0', hash: 'other' })).join(),
       /^Ordeal 0\.9\.0 stored this scenario, and its run differs/,
     );
-  });
-
-  it("plays today's simulator, whichever its scenario had chosen", async () => {
-    const { release: _, hash, ...file } = await storedFile();
-    for (const chosen of [{}, { observesNodes: true, slowsRetries: true }, { revision: 3 }]) {
-      const result = await replayed({ ...file, scenario: { ...file.scenario, ...chosen } });
-      assert.match(aboutRelease(result).join(), /so its run may differ/);
-      const again = readScenario(result.failures[0]!.folder!);
-      assert.deepEqual([again.release, again.hash, again.scenario], [release(), hash, file.scenario]);
-    }
   });
 
   it('keeps that release in the commands of merged shards', async () => {

@@ -1,11 +1,11 @@
 /** The profiles that only programs get by default. */
 import assert from 'node:assert/strict';
+import { roundsIn } from '../../../harness/campaign/trials/scenario.ts';
 import { campaignOf, withDefaults, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { openProgram } from '../../../harness/campaign/programCampaign.ts';
 import { record } from '../../../harness/campaign/serve.ts';
-import { recordSeed } from '../../../harness/campaign/trials/scenario.ts';
+import { recordSeed, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
-import { planTrial, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import type { System } from '../../../harness/contract/system.ts';
 
 const namesOf = ({ profiles }: Campaign<System>): readonly string[] => profiles.map(({ name }) => name);
@@ -21,13 +21,12 @@ describe('the rotation of a program with elections', () => {
       (await openProgram({ submission: 'test/harness/campaign/snapshots', set: [], ...flags })).campaign,
     );
 
-  it('gives bytes the turns of messages, and syncs half of those of rounds', async () => {
+  it('has as many turns of syncs as of rounds, unless the time limit is given', async () => {
     const [names, usual] = [
       await namesWith({ hasDefaultTimeLimit: true }),
       await namesWith({ timeLimit: 8 }),
     ];
     const replaced = new Map([
-      ['bytes', 'messages'],
       ['syncs', 'rounds'],
       ['laggards', 'rounds'],
     ]);
@@ -36,7 +35,7 @@ describe('the rotation of a program with elections', () => {
       [...usual, 'failover'],
     );
     const countOf = (name: string): number => names.filter((one) => one === name).length;
-    assert.deepEqual([countOf('messages'), countOf('syncs')], [0, countOf('rounds')]);
+    assert.equal(countOf('syncs'), countOf('rounds'));
   });
 
   it('has profiles that a reference model does not get', () => {
@@ -46,7 +45,7 @@ describe('the rotation of a program with elections', () => {
 });
 
 describe('the profile bytes', () => {
-  it('gives the run of messages if no message is binary', () => {
+  it('gives the run of messages', () => {
     const [bytes, messages] = ['bytes', 'messages'].map((name) => runTrial(raftWith(name).campaign, 1));
     assert.deepEqual([bytes!.profile, bytes!.hash], ['bytes', messages!.hash]);
   });
@@ -56,7 +55,7 @@ describe('the profile syncs', () => {
   it('has more writes than rounds, but none for a leader that had none', () => {
     const [busy, usual] = ['syncs', 'rounds'].map((name) =>
       [1, 2, 3, 4].flatMap((seed) =>
-        planTrial(raftWith(name).campaign, seed).script!.rounds.map(({ writes = 0 }) => writes),
+        roundsIn(recordSeed(raftWith(name).campaign, seed).drawn).map(({ writes = 0 }) => writes),
       ),
     );
     assert(usual!.includes(0) && usual!.includes(1));

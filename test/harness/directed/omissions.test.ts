@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { record, referenceSubject, shrinkSeed } from '../../../harness/campaign/serve.ts';
 import { withDefaults } from '../../../harness/campaign/campaign.ts';
 import { judgeTrial } from '../../../harness/campaign/trials/trial.ts';
-import { planScenario } from '../../../harness/campaign/trials/scenario.ts';
+import { planScenario } from '../../../harness/campaign/trials/planScenario.ts';
 import type { DirectedTest, OperationStep } from '../../../harness/directed/directedTest.ts';
 import { directedTestNamed, namedTests } from '../../../harness/directed/index.ts';
 import { omissibleKeys, stepsOnKeys, withoutSteps } from '../../../harness/directed/omissions.ts';

@@ -124,12 +124,19 @@ describe('shrinking a large run', () => {
   const actions = drawRun({ ...common, data: 'causal', sizes }, { nodes, proxy: undefined }, 17);
 
   async function shrunk(fails: (run: Run) => boolean): Promise<Run> {
-    const scenario = { nodes: 3, schedule: [], actions } as unknown as Scenario;
+    const scenario = {
+      nodes: 3,
+      schedule: [],
+      script: { kind: 'search', steps: actions },
+    } as unknown as Scenario;
+    const actionsIn = ({ script }: Scenario): Run =>
+      script.kind === 'search' ? script.steps : assert.fail();
     const attempt = (each: Scenario) =>
-      Promise.resolve({ hasFailed: fails(each.actions!), history: [], steps: 0 });
+      Promise.resolve({ hasFailed: fails(actionsIn(each)), history: [], steps: 0 });
     const budget = { attempts: 50, steps: 1 };
-    return (await shrink({ scenario, history: [], failedNs: undefined }, {} as Constraints, attempt, budget))
-      .actions!;
+    return actionsIn(
+      await shrink({ scenario, history: [], failedNs: undefined }, {} as Constraints, attempt, budget),
+    );
   }
 
   it('comes close to the size that a failure needs, with short keys and values', async () => {

@@ -8,7 +8,7 @@ import type { Validity } from '../../../harness/contract/verdict.ts';
 import { resultsOf } from '../../../harness/engine/results.ts';
 import { campaignOf, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { writeRunFolder } from '../../../harness/campaign/failureFolder.ts';
-import { recordSeed } from '../../../harness/campaign/trials/scenario.ts';
+import { recordSeed } from '../../../harness/campaign/trials/trialPlan.ts';
 import { Tally } from '../../../harness/campaign/trials/tally.ts';
 import { simulatePlan, trialOf } from '../../../harness/campaign/trials/trial.ts';
 import { verdictOfList } from '../../../harness/grading/scoring/seedList.ts';

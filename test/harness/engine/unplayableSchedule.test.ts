@@ -7,7 +7,8 @@ import { campaignOf, withDefaults, type CampaignOptions } from '../../../harness
 import { writeRunFolder } from '../../../harness/campaign/failureFolder.ts';
 import { record, referenceSubject } from '../../../harness/campaign/serve.ts';
 import { simulate } from '../../../harness/campaign/simulate.ts';
-import { recordSeed, type Scenario } from '../../../harness/campaign/trials/scenario.ts';
+import type { Scenario } from '../../../harness/campaign/trials/scenario.ts';
+import { recordSeed } from '../../../harness/campaign/trials/trialPlan.ts';
 import { simulatePlan } from '../../../harness/campaign/trials/trial.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
@@ -67,14 +68,17 @@ describe('a stored run as a schedule', function () {
 
   const commandIn = (refusal: string): string => refusal.split('\n').at(-1)!.trim();
 
-  const moves = [{ kind: 'kill', node: 'n1', atUs: 1_000_000 }] as unknown as Scenario['moves'] & object;
+  const script = {
+    kind: 'session',
+    steps: [{ kind: 'kill', node: 'n1', atUs: 1_000_000 }],
+  } as unknown as Scenario['script'];
   const scripted: Record<string, () => Promise<string>> = {
     rounds: () => storedSeed({ profile: 'rounds' }),
     syncs: () => storedSeed({ profile: 'syncs' }),
     laggards: () => storedSeed({ profile: 'laggards' }),
     traps: () => storedSeed({ profile: 'messages' }),
     'a directed test': () => storedSeed({ test: 'old-leader-reads' }),
-    'a playground session': () => storedSeed({ faults: 'none' }, { moves, profile: 'playground' }),
+    'a playground session': () => storedSeed({ faults: 'none' }, { script, profile: 'playground' }),
   };
   for (const [name, store] of Object.entries(scripted))
     it(`is refused for ${name}, in favour of a replay`, async () => {
@@ -117,7 +121,7 @@ describe('a stored run as a schedule', function () {
     const folders = [
       folderWith(configOf({ faults: 'none' })),
       await storedSeed({ faults: 'none' }),
-      await storedSeed({ profile: 'rounds' }, { rounds: [] }),
+      await storedSeed({ profile: 'rounds' }, { script: { kind: 'rounds', steps: [] } }),
     ];
     for (const folder of folders)
       assert.deepEqual(configOf({ schedule: join(folder, 'config.json') }).schedule, []);

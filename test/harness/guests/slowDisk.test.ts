@@ -6,7 +6,9 @@ import { nodeId } from '../../../harness/base/ids.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import { openProgram } from '../../../harness/campaign/programCampaign.ts';
 import { noSlowSyncs } from '../../../harness/campaign/trials/reductions.ts';
-import { planScenario, recordSeed, type Scenario } from '../../../harness/campaign/trials/scenario.ts';
+import { planScenario } from '../../../harness/campaign/trials/planScenario.ts';
+import { withRounds, type Scenario } from '../../../harness/campaign/trials/scenario.ts';
+import { recordSeed } from '../../../harness/campaign/trials/trialPlan.ts';
 import { judgeTrial, runSetupOf } from '../../../harness/campaign/trials/trial.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { closeForkServers } from '../../../harness/guests/python/language.ts';
@@ -131,7 +133,7 @@ describe('a scenario with slow syncs', function () {
       awaitsWrites: true,
       reads: true,
     } as const;
-    const usual: Scenario = { ...recordSeed(campaign, 1).scenarioOf([]), rounds: [round, round] };
+    const usual = withRounds(recordSeed(campaign, 1).scenarioOf([]), [round, round]);
     const simulator = new ProgramSimulator(program);
     const play = async (scenario: Scenario) => {
       const plan = planScenario(campaign, scenario);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Op } from '../../../harness/contract/event.ts';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
-import { excessMessagesMax } from '../../../harness/campaign/trials/trialPlan.ts';
+import { excessMessagesMax } from '../../../harness/campaign/trials/planScenario.ts';
 import { StormWatch } from '../../../harness/guests/storm.ts';
 import { Opaque } from '../../../harness/simulator/network.ts';
 import { Scheduler } from '../../../harness/simulator/scheduler.ts';

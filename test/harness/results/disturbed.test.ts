@@ -4,7 +4,7 @@ import { outsideSignalOf, type Disturbance } from '../../../harness/contract/dis
 import { localized } from '../../../harness/contract/messages/index.ts';
 import type { Recorded } from '../../../harness/contract/recorded.ts';
 import { stallKind, type Results } from '../../../harness/contract/results.ts';
-import { planTest } from '../../../harness/campaign/trials/trialPlan.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import { campaignOf, withDefaults } from '../../../harness/campaign/campaign.ts';
 import type { JudgedPlan } from '../../../harness/results/judge.ts';
 import { isVoided, standingOf } from '../../../harness/results/standing.ts';
@@ -118,7 +118,7 @@ describe('the judge of a disturbed run', () => {
   });
 
   it('does not blame the program for a request that a directed test expected to succeed', () => {
-    const plan = planTest(campaignOf(withDefaults({ model: 'raft' })).target, 'one-node-down', 1);
+    const plan = planTrial({ ...campaignOf(withDefaults({ model: 'raft' })), test: 'one-node-down' }, 1);
     const { f, value } = expectedEvent({ op: 4, outcome: 'answer', since: 'a majority of nodes was up' });
     const run = recorded([write(1), read(1), write(2, { error: '503' }), event(f, value), heal, read(1)]);
     assert.equal(judged(run, plan).checkers['expectations']?.anomalies[0]?.kind, 'unanswered');

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { fieldsOf, type Json } from '../../../harness/base/json.ts';
 import { referenceSubject, shrinkSeed } from '../../../harness/campaign/serve.ts';
-import { planScenario } from '../../../harness/campaign/trials/scenario.ts';
-import { simulatePlan, trialOf } from '../../../harness/campaign/trials/trial.ts';
+import { planScenario } from '../../../harness/campaign/trials/planScenario.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
+import { simulatePlan, trialOf } from '../../../harness/campaign/trials/trial.ts';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { serviceOf } from '../../../harness/client/profile.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';

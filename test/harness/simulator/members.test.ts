@@ -1,7 +1,8 @@
 /** Random membership changes: a correct Raft passes, and one that allows two changes at once is caught. */
 import assert from 'node:assert/strict';
 import type { CampaignOptions } from '../../../harness/campaign/campaign.ts';
-import { planTrial, profileOf } from '../../../harness/campaign/trials/trialPlan.ts';
+import { profileOf } from '../../../harness/campaign/trials/drawSeed.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import { runTrial, simulatePlan, type Trial } from '../../../harness/campaign/trials/trial.ts';
 import { timedCampaignOf } from '../../timedCampaign.ts';
 

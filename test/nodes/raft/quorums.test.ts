@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { OptionValues } from '../../../harness/contract/system.ts';
 import { campaignOf, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
-import { planTest, planTrial, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
+import { planTrial, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import { Trace } from '../../../harness/simulator/trace.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 
@@ -58,7 +58,10 @@ describe('raft: separate election and commit quorums', () => {
     });
 
   it('refuses directed tests, which expect majorities', () => {
-    assert.throws(() => planTest(campaign('commitQuorum=2').target, 'minority-of-two', 1), /omit --test/);
+    assert.throws(
+      () => planTrial({ ...campaign('commitQuorum=2'), test: 'minority-of-two' }, 1),
+      /omit --test/,
+    );
   });
 
   it('refuses what does not fit the cluster', () => {

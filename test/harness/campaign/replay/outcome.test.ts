@@ -15,7 +15,13 @@ import { missingProgram, needs } from '../../../programs.ts';
 
 /** Replays a stored `stall`. Timing number n fails as `kinds[n]`, and the original seed as `ofSeed`. */
 async function replayed(kinds: readonly (string | null)[], ofSeed: string | null = null) {
-  const scenario = { seed: 1, timing: 0, schedule: [], operations: null } as unknown as Scenario;
+  const scenario = {
+    seed: 1,
+    timing: 0,
+    script: { kind: 'schedule' },
+    schedule: [],
+    operations: null,
+  } as unknown as Scenario;
   const runOf = (kind: string | null = null) => ({
     scenario: { ...scenario, timing: 100 },
     trial: {
@@ -32,7 +38,6 @@ async function replayed(kinds: readonly (string | null)[], ofSeed: string | null
   });
   const workers = {
     options: { isSlow: true },
-    campaign: {},
     runSeed: () => Promise.resolve([runOf(ofSeed).trial]),
     record: (work: { scenario?: Scenario }) =>
       Promise.resolve(runOf(work.scenario ? kinds[work.scenario.timing] : ofSeed)),

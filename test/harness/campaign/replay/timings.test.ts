@@ -2,11 +2,16 @@ import assert from 'node:assert/strict';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { otherTimings } from '../../../../harness/campaign/replay/timings.ts';
 import type { Scenario } from '../../../../harness/campaign/trials/scenario.ts';
+import { quietPersonality } from '../../../../harness/simulator/personality.ts';
 
 const scenario: Scenario = {
   seed: 1,
   profile: 'crash',
+  world: { stream: 'any', ...quietPersonality },
   timing: 3,
+  options: [],
+  script: { kind: 'schedule' },
+  faults: [],
   nodes: 3,
   concurrency: 1,
   timeLimitMs: 1000,
@@ -14,14 +19,13 @@ const scenario: Scenario = {
   operations: [200_000, 900_000].map((atUs, value) => ({ f: 'write', key: 'k0', value, atUs, thread: 0 })),
   rate: null,
   hasFinalReads: false,
-  hasQuietNetwork: true,
 };
 
 describe('the other timings of a scenario', () => {
   it('can be stored, end with final reads, and leave time for every step', () => {
     for (const timeLimitMs of [1000, 3_600_000])
       for (const other of otherTimings({ ...scenario, timeLimitMs }, 21)) {
-        const file = { version: 1, options: { set: [], timeLimit: 1 }, scenario: other };
+        const file = { version: 2, options: { set: [], timeLimit: 1 }, scenario: other };
         assert.deepEqual(schemaProblems('scenario', file), []);
         assert.ok(
           other.hasFinalReads && other.operations?.every(({ atUs }) => atUs < 1000 * other.timeLimitMs),

@@ -1,14 +1,20 @@
 /** The load of a campaign's seeds, and the nodes that its rounds ask. */
 import assert from 'node:assert/strict';
+import { roundsIn, withRounds, type Scenario } from '../../../../harness/campaign/trials/scenario.ts';
 import {
   campaignFor,
   campaignOf,
   withDefaults,
   type CampaignOptions,
 } from '../../../../harness/campaign/campaign.ts';
-import { planScenario, recordSeed } from '../../../../harness/campaign/trials/scenario.ts';
+import { planScenario } from '../../../../harness/campaign/trials/planScenario.ts';
+import {
+  planTrial,
+  recordSeed,
+  type Campaign,
+  type TrialPlan,
+} from '../../../../harness/campaign/trials/trialPlan.ts';
 import { simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
-import { planTrial, type Campaign, type TrialPlan } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { fieldsOf } from '../../../../harness/base/json.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
@@ -79,21 +85,19 @@ describe('rounds', () => {
   }
 
   /** The same rounds without their requests to followers. Such a run still asks a deposed leader. */
-  const unasked = (plan: TrialPlan<NodeModel>): TrialPlan<NodeModel> => {
-    const rounds = plan.script!.rounds.map(({ followerReads: _, followerWrites: __, ...round }) => round);
-    return { ...plan, script: { ...plan.script!, rounds } };
-  };
-
-  function planOf(options: Partial<CampaignOptions>, seed: number): TrialPlan<NodeModel> {
-    return planTrial(raft({ profile: 'rounds', nodes: 3, ...options }), seed);
-  }
+  const unasked = (scenario: Scenario): Scenario =>
+    withRounds(
+      scenario,
+      roundsIn(scenario).map(({ followerReads: _, followerWrites: __, ...round }) => round),
+    );
 
   it('read at followers that serve reads', () => {
-    const plans = [1, 2].map((seed) => planOf({ set: ['reads=follower'] }, seed));
-    const [before, after] = [plans.map(unasked), plans].map(
+    const campaign = raft({ profile: 'rounds', nodes: 3, set: ['reads=follower'] });
+    const scenarios = [1, 2].map((seed) => recordSeed(campaign, seed).drawn);
+    const [before, after] = [scenarios.map(unasked), scenarios].map(
       (some) =>
         some
-          .flatMap(atFollowers)
+          .flatMap((scenario) => atFollowers(planScenario(campaign, scenario)))
           .filter(({ completion }) => completion?.f === 'read' && completion.type === 'ok').length,
     );
     assert(after! >= 2 * before!, `${after} reads instead of ${before}`);
@@ -101,12 +105,15 @@ describe('rounds', () => {
 
   it('write at followers, and stop asking those that refuse', () => {
     const seeds = [1, 2, 3, 4].filter((seed) =>
-      planTrial(raft({ profile: 'rounds' }), seed).script?.rounds.some((round) => round.followerWrites === 1),
+      roundsIn(recordSeed(raft({ profile: 'rounds' }), seed).drawn).some(
+        (round) => round.followerWrites === 1,
+      ),
     );
-    const plan = planOf({ timeLimit: 24 }, seeds[0]!);
-    const updates = (one: typeof plan): number =>
-      atFollowers(one).filter(({ invocation }) => invocation.f !== 'read').length;
-    const count = updates(plan) - updates(unasked(plan));
+    const campaign = raft({ profile: 'rounds', nodes: 3, timeLimit: 24 });
+    const { drawn } = recordSeed(campaign, seeds[0]!);
+    const updates = (one: Scenario): number =>
+      atFollowers(planScenario(campaign, one)).filter(({ invocation }) => invocation.f !== 'read').length;
+    const count = updates(drawn) - updates(unasked(drawn));
     assert(count >= 4 && count <= 12, `${count} more updates in 48 rounds`);
   });
 });

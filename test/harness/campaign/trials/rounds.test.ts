@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import { roundsIn } from '../../../../harness/campaign/trials/scenario.ts';
 import { fieldsOf } from '../../../../harness/base/json.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { campaignOf, type CampaignOptions } from '../../../../harness/campaign/campaign.ts';
 import { record, shrinkSeed } from '../../../../harness/campaign/serve.ts';
-import { recordSeed } from '../../../../harness/campaign/trials/scenario.ts';
+import { planTrial, recordSeed, type Campaign } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { shrinkHurried } from '../../../../harness/campaign/trials/shrink.ts';
 import { runTrial, simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
-import { planTrial, type Campaign } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { anyOf } from '../../../../harness/contract/redundancy.ts';
 import { ClusterWatch } from '../../../../harness/run/progress/clusterWatch.ts';
 import { ProgressCheck } from '../../../../harness/run/progress/progressCheck.ts';
@@ -81,7 +81,7 @@ describe('rounds', () => {
     for (let seed = 1; seed <= 6; seed++) {
       const { plan, scenarioOf } = recordSeed(subject.campaign, seed);
       const { history, hash } = simulatePlan(plan);
-      const file = { version: 1, options: subject.options, scenario: scenarioOf(history) };
+      const file = { version: 2, options: subject.options, scenario: scenarioOf(history) };
       const stored = JSON.parse(JSON.stringify(file)) as typeof file;
       assert.deepEqual(schemaProblems('scenario', stored), []);
       assert.equal((await record(subject, stored.scenario)).trial.hash, hash);
@@ -97,7 +97,7 @@ describe('rounds', () => {
     assert(trial.operations <= 8, `${trial.operations} operations`);
     assert(history.filter(({ f }) => f.startsWith('start-')).length <= 5);
     const sentences = roundSentences(history);
-    assert.equal(sentences.length, scenario.rounds?.length);
+    assert.equal(sentences.length, roundsIn(scenario).length);
     assert.match(sentences.join('\n'), /n\d and n\d \(n\d cut off, messages \w+\);.* n\d leads term \d/);
   });
 
@@ -128,7 +128,7 @@ describe('rounds', () => {
       const subject = { ...honest, campaign };
       const scenario = await shrinkSeed(subject, firstFailure(campaign, 10)!.seed);
       const { kind, explanation, operations } = (await record(subject, scenario)).trial;
-      assert.deepEqual([kind, scenario.rounds?.length, operations], ['stall', 1, 0]);
+      assert.deepEqual([kind, roundsIn(scenario).length, operations], ['stall', 1, 0]);
       assert.match(explanation, /^no write succeeded at n\d and n\d for 20 s/);
       assert.match(explanation, /\nn\d: outside the group/);
       assert.match(explanation, /kept repeating:\n\d+× n\d → n\d: /);
@@ -138,14 +138,14 @@ describe('rounds', () => {
   it('are not shrunk from a stall to a slow recovery', async () => {
     const { plan, scenarioOf } = recordSeed(subjectOf({}).campaign, 1);
     const { history } = simulatePlan(plan);
-    const { rounds = [] } = await shrinkHurried(
+    const shrunk = await shrinkHurried(
       { scenario: scenarioOf(history), history },
       { sizes: [], entrances: () => [], isRoaming: true },
       (scenario, isHurried) =>
-        Promise.resolve({ hasFailed: scenario.rounds!.length >= (isHurried ? 1 : 6), history, steps: 1 }),
+        Promise.resolve({ hasFailed: roundsIn(scenario).length >= (isHurried ? 1 : 6), history, steps: 1 }),
       { attempts: 100, steps: 100 },
     );
-    assert(rounds.length >= 6);
+    assert(roundsIn(shrunk).length >= 6);
   });
 });
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import type { CampaignOptions } from '../../../../harness/campaign/campaign.ts';
 import { record, shrinkSeed, type SimSubject } from '../../../../harness/campaign/serve.ts';
-import { recordSeed } from '../../../../harness/campaign/trials/scenario.ts';
+import { recordSeed } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
 import { workloads } from '../../../../workloads/index.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';

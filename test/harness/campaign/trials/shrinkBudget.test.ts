@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeIds } from '../../../../harness/base/ids.ts';
-import { recordSeed } from '../../../../harness/campaign/trials/scenario.ts';
+import { recordSeed } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { shrink } from '../../../../harness/campaign/trials/shrink.ts';
 import { simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';

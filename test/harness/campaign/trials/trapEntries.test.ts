@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { fieldsOf } from '../../../../harness/base/json.ts';
 import { campaignOf } from '../../../../harness/campaign/campaign.ts';
-import { planScenario, recordSeed } from '../../../../harness/campaign/trials/scenario.ts';
+import { planScenario } from '../../../../harness/campaign/trials/planScenario.ts';
+import { planTrial, recordSeed } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { judgeTrial, runTrial, simulatePlan, trialOf } from '../../../../harness/campaign/trials/trial.ts';
-import { planTrial } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { isTrap } from '../../../../harness/faults/triggered.ts';
 
 const flags = { model: 'raft', set: [], timeLimit: 8, profile: 'messages' };

@@ -8,7 +8,8 @@ import { withRelease } from '../../../../harness/campaign/trials/profileName.ts'
 import { timedProfiles } from '../../../../harness/campaign/trials/profiles.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
 import { Tally } from '../../../../harness/campaign/trials/tally.ts';
-import { planTrial, profileOf, type Campaign } from '../../../../harness/campaign/trials/trialPlan.ts';
+import { profileOf } from '../../../../harness/campaign/trials/drawSeed.ts';
+import { planTrial, type Campaign } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { simulatePlan, trialOf, runTrial, type Trial } from '../../../../harness/campaign/trials/trial.ts';
 
 const flags: CampaignOptions = { model: 'raft', set: [], timeLimit: 3 };

@@ -79,7 +79,10 @@ describe('the replay of a playground scenario', () => {
   it('names what is wrong with a malformed file', async () => {
     const file = scenarioFileOf(readAt('n1'));
     const withMove = (move: object) =>
-      JSON.stringify({ ...file, scenario: { ...file.scenario, moves: [{ atUs: 1, ...move }] } });
+      JSON.stringify({
+        ...file,
+        scenario: { ...file.scenario, script: { kind: 'session', steps: [{ atUs: 1, ...move }] } },
+      });
     const withOptions = (more: object) => JSON.stringify({ ...file, options: { ...file.options, ...more } });
     for (const [text, cause] of [
       ['{', /is not JSON/],

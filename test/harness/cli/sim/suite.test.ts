@@ -66,7 +66,11 @@ describe('sim --replay of a folder of runs', function () {
       { atUs: 100_000, kind: 'start-load' },
       { atUs: 2_000_000, kind: 'finish' },
     ];
-    addScenario('session.json', { bug: undefined }, { moves, timeLimitMs: 20_000 });
+    addScenario(
+      'session.json',
+      { bug: undefined },
+      { script: { kind: 'session', steps: moves }, timeLimitMs: 20_000 },
+    );
     addRealRun('real-failure', false);
     addRealRun('real-pass', true);
     mkdirSync(join(suite(), 'notes'));

@@ -228,17 +228,13 @@ describe('the kinds of messages on a socket', () => {
   }
   const binary = [3, 1, 1, 3].map((type) => Buffer.of(type, 0, 0, 0));
 
-  it('are learnt from binary messages only if the profile says so', () => {
-    assert.deepEqual(kindsSent({}, binary), ['bytes', 'bytes', 'bytes', 'bytes']);
-    assert.deepEqual(kindsSent({ learnsKinds: true }, binary).slice(1), [
-      'request 0x01',
-      'request 0x01',
-      'request 0x03',
-    ]);
+  it('are learnt from binary messages unless the scenario says otherwise', () => {
+    assert.deepEqual(kindsSent({ hasOneBinaryKind: true }, binary), ['bytes', 'bytes', 'bytes', 'bytes']);
+    assert.deepEqual(kindsSent({}, binary).slice(1), ['request 0x01', 'request 0x01', 'request 0x03']);
   });
 
   it('are those of their content, if that can be read', () => {
     const texts = ['{"type":"vote"}', '{"type":"append"}'].map((text) => Buffer.from(text));
-    assert.deepEqual(kindsSent({ learnsKinds: true }, texts), ['vote', 'append']);
+    assert.deepEqual(kindsSent({}, texts), ['vote', 'append']);
   });
 });

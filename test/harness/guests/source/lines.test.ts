@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type Script } from '../../../../harness/campaign/trials/scenario.ts';
 import { campaignJson, campaignSummary } from '../../../../harness/cli/sim/summary.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import type { SimResult } from '../../../../harness/campaign/result.ts';
@@ -34,7 +35,8 @@ function restoreTimingOfSeed(folder: string): void {
   const file = join(folder, 'scenario.json');
   const stored = JSON.parse(readFileSync(file, 'utf8')) as { scenario: Record<string, unknown> };
   delete stored.scenario['hasFreeOutput'];
-  delete stored.scenario['omittedSteps'];
+  if ((stored.scenario['script'] as Script).kind === 'test')
+    stored.scenario['script'] = { kind: 'test', omittedSteps: [] };
   writeFileSync(file, JSON.stringify(stored));
 }
 

@@ -57,7 +57,11 @@ describe('own checkers in virtual time', function () {
   });
 
   it('keeps the final reads of rounds too', () => {
-    const current = { scenario: { hasFinalReads: true } as Scenario, history: [], failedNs: undefined };
+    const current = {
+      scenario: { hasFinalReads: true, script: { kind: 'rounds', steps: [] } } as unknown as Scenario,
+      history: [],
+      failedNs: undefined,
+    };
     const constraints = { sizes: [], entrances: () => [], isRoaming: true };
     assert.equal([...endAtFailure(current, constraints)].length, 1);
     assert.deepEqual([...endAtFailure(current, { ...constraints, keepsFinalReads: true })], []);
