@@ -10,11 +10,13 @@ import type { Op } from '../contract/event.ts';
 import type { SituationCause } from '../contract/faultEvent.ts';
 import { distinct, type Phrase } from '../contract/messages/index.ts';
 import { stretchOf, type Pace } from '../contract/pace.ts';
-import type { BreakpointReport } from '../contract/runtime.ts';
 import type { Statement } from '../contract/statement.ts';
 import type { Invocation } from '../generator/generator.ts';
 import type { Completion } from '../generator/interpreter.ts';
+import { awaitAnswers, awaitFaults, awaitRestarts, record } from '../run/actions.ts';
 import type { DirectedRun, Director, Next } from '../run/director.ts';
+import { sleep, waitUntil, type Waits } from '../run/waits.ts';
+import { aimOf, AttemptWatch, type Aim, type AttemptEnd } from './attemptWatch.ts';
 import { looksAgain, faultsIn, type DirectedTest } from './directedTest.ts';
 import { LateReads } from './lateReads.ts';
 import { surveyLeader, type Probe } from './leaderSurvey.ts';
@@ -22,8 +24,6 @@ import { Patience } from './patience.ts';
 import { PromiseRecord } from './promiseRecord.ts';
 import { Script, type ScriptOptions } from './script.ts';
 import { FinalLook } from './secondLook.ts';
-import { aimOf, Situation, type Aim, type AttemptEnd } from './situation.ts';
-import { waitUntil, type Waits } from '../run/waits.ts';
 
 export interface AttemptsOptions extends Pick<
   ScriptOptions,
@@ -113,24 +113,18 @@ export class Attempts implements Director {
     return this.finalLook?.take(this.run.entrances) ?? [];
   }
 
-  onBreakpoint(report: BreakpointReport): void {
-    this.script?.onBreakpoint(report);
-  }
-
   onEnd(isInterrupted: boolean): void {
-    const { clients, port, settling } = this.run;
+    const { run } = this;
     this.record?.onEnding();
     // Reads that wait for convergence ask every node anyway.
-    if (this.lateReads !== null && this.test.workload === 'register' && settling === undefined)
+    if (this.lateReads !== null && this.test.workload === 'register' && run.settling === undefined)
       this.finalLook = new FinalLook(this.lateReads);
     // A refusal is excused only by an attempt that worked.
     const refused = this.ends.find((end) => end.kind === 'refused');
     if (refused !== undefined && this.count('played') === 0 && !isInterrupted)
-      clients.recordNemesis(expectedEvent(refused.expected), port.nowNs);
-    if (this.test.waivesRecovery === true)
-      clients.recordNemesis({ f: 'recovery-waived', value: {} }, port.nowNs);
-    if (!this.isSettled)
-      clients.recordNemesis({ f: 'no-situation', value: { cause: this.cause } }, port.nowNs);
+      record(run, expectedEvent(refused.expected));
+    if (this.test.waivesRecovery === true) record(run, { f: 'recovery-waived', value: {} });
+    if (!this.isSettled) record(run, { f: 'no-situation', value: { cause: this.cause } });
   }
 
   private get cause(): SituationCause {
@@ -199,13 +193,13 @@ export class Attempts implements Director {
     return run.members[this.ends.length % run.members.length]!;
   }
 
-  private *play(candidate: NodeId): Waits<Situation> {
+  private *play(candidate: NodeId): Waits<AttemptWatch> {
     const { run, test, ends, lateReads } = this;
-    const situation = new Situation(
+    const attempt = new AttemptWatch(
       run,
       this.aim !== 'nobody' && this.count('refused') + 1 < run.members.length,
     );
-    const script = new Script(test.steps, run, {
+    this.script = new Script(test.steps, run, {
       ...this.options,
       patience: this.newPatience(),
       looksAgain: looksAgain(this.test),
@@ -215,19 +209,15 @@ export class Attempts implements Director {
       candidate,
       keySuffix: ends.length === 0 ? '' : `-try${ends.length + 1}`,
       lateReads,
-      situation,
+      attempt,
       warn: (warning) => this.notes.add(warning),
     });
-    this.script = script;
-    for (;;) {
-      const next = script.dispatch(run.port.nowNs);
-      if (next === 'done') return situation;
-      yield next;
-    }
+    yield* this.script.play();
+    return attempt;
   }
 
   /** Takes note of an attempt. Returns whether the history now shows what the test is about. */
-  private settles({ end: observed, aimed }: Situation, candidate: NodeId): boolean {
+  private settles({ end: observed, aimed }: AttemptWatch, candidate: NodeId): boolean {
     const { aim, tried, run } = this;
     const end: AttemptEnd = observed.kind === 'missed' && aim !== 'leader' ? { kind: 'played' } : observed;
     this.ends.push(end);
@@ -241,23 +231,20 @@ export class Attempts implements Director {
     if (isKnown && !this.isMisled) return end.kind === 'played';
     if (run.members.some((node) => !tried.has(node))) return false;
     if (this.count('played') === 0 && !this.readsNeedNoLeader) return false;
-    run.clients.recordNemesis(
-      { f: 'each-node-tried', value: { attempts: this.ends.length } },
-      run.port.nowNs,
-    );
+    record(run, { f: 'each-node-tried', value: { attempts: this.ends.length } });
     return true;
   }
 
   /** Ends what an attempt has left in place. */
   private *restore(): Waits {
-    const { port, faults, clients } = this.run;
-    port.clearBreakpoint();
+    const { run } = this;
+    run.breakpoint.clear();
     for (const fault of faultsIn(this.test)) {
-      faults.stop(fault);
-      yield* waitUntil(port, () => !faults.isBusy);
+      run.faults.stop(fault);
+      yield* awaitFaults(run);
     }
-    while (port.nowNs < faults.restartsDueNs) yield { untilNs: faults.restartsDueNs };
-    yield* waitUntil(port, () => clients.busy === 0);
-    yield* waitUntil(port, () => false, port.inMs(rejoinMs * stretchOf(this.options.pace)));
+    yield* awaitRestarts(run);
+    yield* awaitAnswers(run);
+    yield* sleep(run.port, rejoinMs * stretchOf(this.options.pace));
   }
 }

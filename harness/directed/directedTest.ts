@@ -259,6 +259,15 @@ export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[]
     .flatMap((step) => [step, ...(('ask' in step ? step.interrupt?.by : undefined) ?? [])]);
 }
 
+/** The faults in force after a step, oldest first. It is the same list if the step neither starts nor stops one. */
+export function faultsAfter(step: Step, faults: readonly Start[]): readonly Start[] {
+  if ('start' in step) return [...faults, step];
+  if (!('stop' in step)) return faults;
+  const matching = faults.filter(({ start, as }) => start === step.stop && (step.as ?? as) === as);
+  const stopped = step.isFirst === true ? matching.slice(0, 1) : matching;
+  return faults.filter((fault) => !stopped.includes(fault));
+}
+
 /** Whether a request that is not served is the mistake that a test looks for. Other tests only need it to be served. */
 export function testsAvailability(test: Pick<DirectedTest, 'steps' | 'level'>): boolean {
   return test.level === 'none' && stepsIn(test).some((step) => 'ask' in step && step.expect === 'answer');

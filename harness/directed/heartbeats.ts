@@ -4,61 +4,33 @@
  * a probe would. The guess only aims faults: no verdict depends on it.
  */
 import type { NodeId } from '../base/ids.ts';
-import type { BreakpointReport } from '../contract/runtime.ts';
-import type { Next } from '../run/director.ts';
-import type { RuntimePort } from '../run/runtimePort.ts';
+import type { BreakpointWatch } from '../run/breakpointWatch.ts';
+import type { DirectedRun } from '../run/director.ts';
 import { waitUntil, type Waits } from '../run/waits.ts';
 
 /** Longer than a response takes on an idle link, and shorter than the usual intervals between heartbeats. */
 const silenceMinNs = 15e6;
-/** One silence may also be ended by a slow response. */
-const silencesInARow = 2;
 
-export class Heartbeats {
-  /** Null unless one node was heard to send them. */
-  sender: NodeId | null = null;
-  private readonly port: RuntimePort;
-  private readonly waits: Waits;
-  /** When the last message was seen; null while no node is observed. */
-  private heardNs: number | null = null;
-  /** The node that ended each silence. */
-  private speakers: NodeId[] = [];
-
-  /** Listens at one node after another, for up to `limitMs` each, since a node that is cut off hears nothing. */
-  constructor(port: RuntimePort, nodes: readonly NodeId[], limitMs: number) {
-    this.port = port;
-    this.waits = this.listen(nodes, limitMs);
+/** Listens at one node after another, for up to `limitMs` each, since a node that is cut off hears nothing. */
+export function* heartbeatSender(
+  { port, breakpoint }: Pick<DirectedRun, 'port' | 'breakpoint'>,
+  listeners: readonly NodeId[],
+  limitMs: number,
+): Waits<NodeId | undefined> {
+  for (const node of listeners) {
+    breakpoint.set({ node, after: null });
+    yield* waitUntil(port, () => senderIn(breakpoint) !== undefined, port.inMs(limitMs));
+    breakpoint.clear();
+    const sender = senderIn(breakpoint);
+    if (sender !== undefined) return sender;
   }
+  return undefined;
+}
 
-  proceed(): Next {
-    return this.waits.next().value ?? 'done';
-  }
-
-  onReport(report: BreakpointReport): void {
-    const { nowNs } = this.port;
-    if (report.kind !== 'breakpoint-set') {
-      if (this.heardNs === null) return;
-      const { direction, node, peer, isResponse } = report.message;
-      const endsSilence = nowNs - this.heardNs >= silenceMinNs && isResponse !== true;
-      if (endsSilence) this.onSpeaker(direction === 'sent' ? node : peer);
-    }
-    this.heardNs = nowNs;
-  }
-
-  private onSpeaker(speaker: NodeId): void {
-    if (this.speakers.at(-1) !== speaker) this.speakers = [];
-    if (this.speakers.push(speaker) >= silencesInARow) this.sender = speaker;
-  }
-
-  private *listen(nodes: readonly NodeId[], limitMs: number): Waits {
-    const { port } = this;
-    for (const node of nodes) {
-      this.heardNs = null;
-      this.speakers = [];
-      port.setBreakpoint({ node, after: null });
-      yield* waitUntil(port, () => this.sender !== null, port.inMs(limitMs));
-      port.clearBreakpoint();
-      if (this.sender !== null) return;
-    }
-  }
+/** The first node to end two silences in a row. One may also be ended by a slow response. */
+function senderIn({ heard }: BreakpointWatch): NodeId | undefined {
+  const speakers = heard
+    .filter(({ message, silenceNs }) => silenceNs >= silenceMinNs && message.isResponse !== true)
+    .map(({ message: { direction, node, peer } }) => (direction === 'sent' ? node : peer));
+  return speakers.find((speaker, at) => speaker === speakers[at - 1]);
 }

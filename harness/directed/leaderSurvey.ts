@@ -4,9 +4,10 @@
  * The writes have a key of their own, and are not part of the history.
  */
 import type { NodeId } from '../base/ids.ts';
-import type { FirstWrite, WireOutcome } from '../contract/runtime.ts';
+import type { FirstWrite } from '../contract/runtime.ts';
+import { askEach } from '../run/actions.ts';
 import type { DirectedRun } from '../run/director.ts';
-import { waitUntil, type Waits } from '../run/waits.ts';
+import { sleep, type Waits } from '../run/waits.ts';
 
 export type Probe = Pick<FirstWrite, 'request' | 'timeoutMs' | 'pauseMs' | 'isAccepted'>;
 
@@ -24,7 +25,7 @@ export function* surveyLeader(run: DirectedRun, probe: Probe, patienceMs: number
     const [winner] = yield* race(run, probe, winners.length);
     if (winner === undefined) {
       if (port.nowNs >= endNs) break;
-      yield* waitUntil(port, () => false, port.inMs(probe.pauseMs));
+      yield* sleep(port, probe.pauseMs);
     } else if (winners.push(winner) > 1 && faults.leaderWatch.leader === winner) break;
   }
   return winners;
@@ -32,20 +33,13 @@ export function* surveyLeader(run: DirectedRun, probe: Probe, patienceMs: number
 
 /** The nodes that accepted a write, in the order of their responses. Each round starts at another node. */
 function* race(run: DirectedRun, probe: Probe, round: number): Waits<readonly NodeId[]> {
-  const { port, requests, entrances, faults } = run;
-  const { request, timeoutMs } = probe;
+  const { entrances, faults } = run;
+  const nodes = entrances.map((_, at) => entrances[(at + round) % entrances.length]!);
   const accepting: NodeId[] = [];
-  let responses = 0;
-  for (const index of entrances.keys()) {
-    const node = entrances[(index + round) % entrances.length]!;
-    const onOutcome = (outcome: WireOutcome): void => {
-      const isAccepted = probe.isAccepted(outcome);
-      responses++;
-      if (isAccepted) accepting.push(node);
-      faults.leaderWatch.onWrite(node, isAccepted);
-    };
-    requests.request({ purpose: `survey ${node}`, node, request, timeoutMs, onOutcome }, port.nowNs);
+  for (const [node, outcome] of yield* askEach(run, nodes, probe.request, probe.timeoutMs)) {
+    const isAccepted = probe.isAccepted(outcome);
+    if (isAccepted) accepting.push(node);
+    faults.leaderWatch.onWrite(node, isAccepted);
   }
-  yield* waitUntil(port, () => responses === entrances.length, port.inMs(2 * timeoutMs));
   return accepting;
 }

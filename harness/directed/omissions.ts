@@ -2,7 +2,7 @@
  * The steps that a directed test can do without, when it has failed on one key. The expectations for that key must stay valid, so
  * that a correct program passes the shorter test too. Keys are independent, and so each other key is left out whole or not at all.
  */
-import type { DirectedTest, OperationStep, Step } from './directedTest.ts';
+import { faultsAfter, type DirectedTest, type OperationStep, type Start, type Step } from './directedTest.ts';
 
 export interface Failed {
   /** As the test names it. */
@@ -96,15 +96,11 @@ function mayPromptRepair({ steps, level }: DirectedTest, at: number, key: string
 
 /** The number of steps after which, for the last time, a fault has ended and none is active. */
 function lastCalm(steps: readonly Step[]): number {
-  let active: readonly Extract<Step, { start: string }>[] = [];
+  let active: readonly Start[] = [];
   let calm = 0;
   for (const [at, step] of steps.entries()) {
-    if ('start' in step) active = [...active, step];
-    if (!('stop' in step)) continue;
-    const stopped = active.filter(({ start, as }) => start === step.stop && (step.as ?? as) === as);
-    const ended = step.isFirst === true ? stopped.slice(0, 1) : stopped;
-    active = active.filter((one) => !ended.includes(one));
-    if (active.length === 0) calm = at + 1;
+    active = faultsAfter(step, active);
+    if ('stop' in step && active.length === 0) calm = at + 1;
   }
   return calm;
 }

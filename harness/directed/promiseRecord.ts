@@ -6,6 +6,7 @@ import type { NodeResponse } from '../client/client.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { OptionValues } from '../contract/system.ts';
 import type { Completion } from '../generator/interpreter.ts';
+import { record } from '../run/actions.ts';
 import type { DirectedRun } from '../run/director.ts';
 import type { OperationStep } from './directedTest.ts';
 
@@ -56,8 +57,7 @@ export class PromiseRecord {
   }
 
   flush(): void {
-    const { clients, port } = this.run;
-    for (const event of this.pending.splice(0)) clients.recordNemesis(event, port.nowNs);
+    for (const event of this.pending.splice(0)) record(this.run, event);
   }
 
   private add(op: number, details: Readonly<Record<string, Json>>): void {

@@ -8,25 +8,24 @@ import type { NodeResponse } from '../client/client.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { expectedEvent, type Expected } from '../checkers/expectations.ts';
+import type { Boundary } from '../contract/breakpoint.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
-import type { ScheduleEntry } from '../contract/schedule.ts';
-import type { BreakpointReport } from '../contract/runtime.ts';
-import { fromFunction, limit } from '../generator/index.ts';
 import type { Completion } from '../generator/interpreter.ts';
-import type { DirectedRun, Next } from '../run/director.ts';
-import type { Waits } from '../run/waits.ts';
+import { awaitAnswers, awaitFaults, awaitRestarts, invoke, record } from '../run/actions.ts';
+import type { DirectedRun } from '../run/director.ts';
+import { dispatching, sleep, type Waits } from '../run/waits.ts';
+import type { AttemptWatch } from './attemptWatch.ts';
+import { boundariesOf } from './boundaries.ts';
 import { requestLevel } from './requestLevel.ts';
 import { RetryingOperation } from './retryingOperation.ts';
-import { playCall } from './call.ts';
-import { Heartbeats } from './heartbeats.ts';
-import { Interruption } from './interruption.ts';
+import { heartbeatSender } from './heartbeats.ts';
+import { playInterrupted } from './interruption.ts';
 import type { LateReads } from './lateReads.ts';
-import { DuplicateRequest } from './duplicateRequest.ts';
+import { nodeListsOf, withFirst } from './numbering.ts';
+import { playCall, sendDuplicate } from './plainRequests.ts';
 import { ReturnedClocks } from './returnedClocks.ts';
 import { closingLook, secondLook } from './secondLook.ts';
-import type { Situation } from './situation.ts';
-import { SweepRounds } from './sweepRounds.ts';
 import { stepsOfTurns } from './turns.ts';
 import type { Patience } from './patience.ts';
 import type { PromiseRecord } from './promiseRecord.ts';
@@ -36,12 +35,12 @@ import type {
   DirectedTest,
   OperationStep,
   RunCondition,
-  Group,
   Hold,
   Repeat,
   Start,
   Step,
   Stop,
+  Sweep,
 } from './directedTest.ts';
 
 /** Whether the system has a leader and, if so, whether its word is enough (`reported`) or not (`observed`). */
@@ -57,7 +56,7 @@ export interface ScriptOptions {
   readonly lateReads: LateReads | null;
   /** A read that misses a write is followed by a `secondLook`. */
   readonly looksAgain: boolean;
-  readonly situation: Situation;
+  readonly attempt: AttemptWatch;
   readonly patience: Patience;
   /** The system has a leader that it does not claim to replace. */
   readonly hasFixedLeader: boolean;
@@ -82,23 +81,28 @@ const heartbeatsMs = 1500;
 const lateWarning = message('late-write');
 const fillerWarning = message('fillers-left-out');
 
+/** A sweep that is under way. Sweeps do not nest. It can be abandoned only once `boundary` is one of `recorded`. */
+interface Sweeping {
+  /** That of the current round. Null in the first, which records the messages and injects the faults after the response. */
+  boundary: Boundary | null;
+  /** Set once, by the first round. */
+  recorded?: readonly Boundary[];
+  isAbandoned?: true;
+}
+
 export class Script {
   private readonly run: DirectedRun;
-  private readonly steps: Step[];
+  /** Those that are still to come. During a sweep, only those of its current round. */
+  private steps: Step[];
   private readonly options: ScriptOptions;
   private isFinished = false;
-  /** The nodes in the order of the test's node numbers. */
+  /** The members in the order of the test's node numbers, each exactly once. */
   private numbered: readonly NodeId[];
   /** Node 1 is only a candidate, so an operation goes on to the other nodes if it fails there. */
   private isTentative: boolean;
-  private retrying: RetryingOperation | null = null;
-  private duplicate: DuplicateRequest | null = null;
-  private call: Waits | null = null;
-  private interruption: Interruption | null = null;
-  private heartbeats: Heartbeats | null = null;
-  private sweepRounds: SweepRounds | null = null;
-  /** The remaining steps of the sweep's current round. */
-  private round: Step[] = [];
+  /** Set while the current step is an operation. */
+  private operation: RetryingOperation | null = null;
+  private sweeping: Sweeping | null = null;
   private sweptKeys = 0;
   /** The node that served the last successful operation. */
   private lastServedBy: NodeId | null = null;
@@ -106,12 +110,8 @@ export class Script {
   private outdatedElections: number | null = null;
   /** Whether the next successful operation identifies the leader. */
   private isRenumbering = false;
-  private untilNs = 0;
-  private isAwaitingResponses = false;
   /** The outcome of the last operation that was not skipped. */
   private hasSucceeded = false;
-  /** When the current operation started. */
-  private sinceNs = 0;
   /** When the last update or fault ended. Null from then until the next step, since a fault takes time to stop. */
   private changedNs: number | null = null;
   /** Maps each value in the test to the value that was actually written. */
@@ -124,28 +124,13 @@ export class Script {
     this.run = run;
     this.steps = [...steps];
     this.options = options;
-    this.numbered = this.withLeaderFirst(options.candidate);
+    this.numbered = withFirst(options.candidate, run.members);
     this.isTentative = options.leadership === 'observed';
   }
 
-  dispatch(nowNs: number): Next {
-    const { clients, faults } = this.run;
-    for (;;) {
-      const current = this.interruption ?? this.retrying ?? this.duplicate ?? this.heartbeats;
-      const next = current?.proceed(nowNs) ?? this.call?.next().value ?? 'done';
-      if (next !== 'done') return next;
-      this.endInterruption();
-      this.endOperation();
-      this.endListening();
-      if (nowNs < this.untilNs) return { untilNs: this.untilNs };
-      if (nowNs < faults.restartsDueNs) return { untilNs: faults.restartsDueNs };
-      if (faults.isBusy || (this.isAwaitingResponses && clients.busy > 0)) return { untilNs: null };
-      this.isAwaitingResponses = false;
-      const step = this.nextStep();
-      this.isFinished = step === undefined;
-      if (step === undefined) return 'done';
-      this.startStep(step);
-    }
+  *play(): Waits {
+    yield* this.playSteps();
+    this.isFinished = true;
   }
 
   handle(op: Op): void {
@@ -176,32 +161,63 @@ export class Script {
     return excused;
   }
 
-  private get operation(): RetryingOperation | null {
-    return this.interruption?.operation ?? this.retrying;
-  }
-
-  onBreakpoint(report: BreakpointReport): void {
-    (this.interruption ?? this.heartbeats)?.onReport(report);
-  }
-
-  private nextStep(): Step | undefined {
-    if (this.sweepRounds !== null && this.round.length === 0) this.startRound(this.sweepRounds);
-    return this.round.shift() ?? this.steps.shift();
-  }
-
-  private startRound(sweepRounds: SweepRounds): void {
-    const steps = sweepRounds.nextRound(`x${this.sweptKeys + 1}`, this.run.port.nowNs);
-    if (steps === null) {
-      const { swept, total } = sweepRounds.coverage;
-      if (swept < total) this.options.warn(message('sweep-stopped', { swept, total }));
-      this.sweepRounds = null;
-      return;
+  private *playSteps(): Waits {
+    for (;;) {
+      yield* awaitRestarts(this.run);
+      const step = this.steps.shift();
+      if (step === undefined) return;
+      yield* this.playStep(step);
     }
-    this.sweptKeys += 1;
-    this.round = [{ wait: 'answers' }, ...steps];
-    if (this.options.leadership === 'none' || sweepRounds.isRecording) return;
-    this.renumber(this.likelyLeader);
-    this.isRenumbering = true;
+  }
+
+  private *playStep(step: Step): Waits {
+    const { run } = this;
+    const { patience, leadership, hasFixedLeader } = this.options;
+    this.changedNs ??= run.port.nowNs;
+    if ('ask' in step) yield* this.ask(step);
+    else if ('call' in step) yield* this.call(step);
+    else if ('repeat' in step) yield* this.repeat(step);
+    else if ('start' in step || 'stop' in step) yield* this.changeFaults([step]);
+    else if ('sweep' in step) yield* this.sweep(step);
+    else if ('withoutEachNode' in step)
+      this.steps.unshift(...stepsOfTurns(step, run.members.length, leadership !== 'none', hasFixedLeader));
+    else if ('renumber' in step) yield* this.findLeader();
+    else if ('hold' in step) this.hold(step);
+    else yield* step.wait === 'answers' ? awaitAnswers(run) : sleep(run.port, patience.durationMsOf(step));
+  }
+
+  /** The first boundary is swept even when time is up. Those that remain are skipped with a warning, and the test can still pass. */
+  private *sweep({ sweep: steps, seconds }: Sweep): Waits {
+    const { port } = this.run;
+    const { patience, leadership, warn } = this.options;
+    const endNs = port.inMs(1000 * seconds * patience.stretch);
+    const rest = this.steps;
+    const sweeping: Sweeping = (this.sweeping = { boundary: null });
+    yield* this.playRound(steps);
+    const { recorded = [] } = sweeping;
+    let swept = 0;
+    for (const boundary of recorded) {
+      if (this.sweeping === null || (swept > 0 && port.nowNs >= endNs)) break;
+      sweeping.boundary = boundary;
+      if (leadership !== 'none') {
+        this.renumber(this.likelyLeader);
+        this.isRenumbering = true;
+      }
+      yield* this.playRound(steps);
+      if (sweeping.isAbandoned) break;
+      swept++;
+    }
+    if (this.sweeping === null) return;
+    if (swept < recorded.length) warn(message('sweep-stopped', { swept, total: recorded.length }));
+    this.sweeping = null;
+    this.steps = rest;
+  }
+
+  /** Each round has a fresh key. */
+  private playRound(steps: Sweep['sweep']): Waits {
+    const key = `x${++this.sweptKeys}`;
+    this.steps = [{ wait: 'answers' }, ...steps.map((step) => ('ask' in step ? { ...step, key } : step))];
+    return this.playSteps();
   }
 
   /** Node 1 may have been deposed without knowing it yet. */
@@ -212,79 +228,59 @@ export class Script {
   }
 
   /** If followers forward, the node that served the last operation need not lead. */
-  private findLeader(): void {
-    const { likelyLeader, numbered, run } = this;
-    const { reported, source, hasSeveralWriters } = run.faults.leaderWatch;
-    if (!hasSeveralWriters || source === 'state' || likelyLeader === reported)
-      return this.followLeader(likelyLeader);
+  private *findLeader(): Waits {
+    const { numbered, run } = this;
+    const watch = run.faults.leaderWatch;
+    const isUnclear =
+      watch.hasSeveralWriters && watch.source !== 'state' && this.likelyLeader !== watch.reported;
+    const limitMs = heartbeatsMs * this.options.patience.stretch;
     // Node 1 may just have been cut off, and one other node before it.
-    const listeners = numbered.slice(1, 3);
-    this.heartbeats = new Heartbeats(run.port, listeners, heartbeatsMs * this.options.patience.stretch);
-  }
-
-  private endListening(): void {
-    if (this.heartbeats !== null) this.followLeader(this.heartbeats.sender ?? this.likelyLeader);
-    this.heartbeats = null;
-  }
-
-  private followLeader(leader: NodeId | null): void {
-    const { numbered } = this;
-    const { reported, elections } = this.run.faults.leaderWatch;
-    if (leader !== reported) this.outdatedElections = elections;
-    if (leader !== null && numbered.includes(leader))
-      this.numbered = [leader, ...numbered.filter((node) => node !== leader)];
+    const sender = isUnclear ? yield* heartbeatSender(run, numbered.slice(1, 3), limitMs) : undefined;
+    const leader = sender ?? this.likelyLeader;
+    if (leader !== watch.reported) this.outdatedElections = watch.elections;
+    if (leader !== null && numbered.includes(leader)) this.numbered = withFirst(leader, numbered);
   }
 
   private hold({ hold }: Hold): void {
     const node = hold === null ? undefined : this.numbered[hold.node - 1];
-    if (hold === null || node === undefined) this.run.port.clearBreakpoint();
-    else this.run.port.setBreakpoint({ node, after: hold.after });
+    if (hold === null || node === undefined) this.run.breakpoint.clear();
+    else this.run.breakpoint.set({ node, after: hold.after });
   }
 
   private renumber(leader: NodeId | null): void {
-    if (leader !== null && this.run.members.includes(leader)) this.numbered = this.withLeaderFirst(leader);
-  }
-
-  private startStep(step: Step): void {
-    const { port, members } = this.run;
-    const { patience, leadership, hasFixedLeader } = this.options;
-    this.changedNs ??= port.nowNs;
-    if ('ask' in step) this.startOperation(step);
-    else if ('call' in step) this.startCall(step);
-    else if ('repeat' in step) this.repeat(step);
-    else if ('start' in step || 'stop' in step) this.changeFault(step);
-    else if ('sweep' in step)
-      this.sweepRounds = new SweepRounds({ ...step, seconds: step.seconds * patience.stretch }, port.nowNs);
-    else if ('withoutEachNode' in step)
-      this.steps.unshift(...stepsOfTurns(step, members.length, leadership !== 'none', hasFixedLeader));
-    else if ('renumber' in step) this.findLeader();
-    else if ('hold' in step) this.hold(step);
-    else if (step.wait === 'answers') this.isAwaitingResponses = true;
-    else this.untilNs = port.inMs(patience.durationMsOf(step));
+    const { members } = this.run;
+    if (leader !== null && members.includes(leader)) this.numbered = withFirst(leader, members);
   }
 
   /** A proxy may pass the request to any node, so no status can be required of it. */
-  private startCall(step: Call): void {
+  private *call(step: Call): Waits {
     const node = this.entranceOf(step.at);
-    if (this.run.members.includes(node)) this.call = playCall(step, node, this.run);
+    if (this.run.members.includes(node)) yield* playCall(this.run, step, node);
   }
 
-  /** Skips a fault if the cluster is too small to have any of its target nodes. */
-  private changeFault(step: Start | Stop): void {
-    if ('stop' in step) {
-      this.changedNs = null;
-      this.options.record?.onEnding();
-      return this.run.faults.stop(step.stop, step.isFirst, step.as);
+  private *changeFaults(steps: readonly (Start | Stop)[]): Waits {
+    for (const step of steps) {
+      if ('start' in step) this.startFault(step);
+      else {
+        this.changedNs = null;
+        this.options.record?.onEnding();
+        this.run.faults.stop(step.stop, step.isFirst, step.as);
+      }
+      yield* awaitFaults(this.run);
     }
-    const params = this.paramsOf(step);
-    if (Object.values(params).some((value) => Array.isArray(value) && value.length === 0)) return;
-    this.isTentative = false;
-    this.options.situation.onFault(step, this.numbered[0]!);
-    this.run.faults.inject(step.start, params);
   }
 
-  private startOperation(step: OperationStep): void {
-    const { port, clients, entrances } = this.run;
+  private startFault(step: Start): void {
+    const { start, ...params } = step;
+    const lists = nodeListsOf(step, this.numbered);
+    if (lists === undefined) return;
+    this.isTentative = false;
+    this.options.attempt.onFault(step, this.numbered[0]!);
+    this.run.faults.inject(start, { ...params, ...lists });
+  }
+
+  private *ask(step: OperationStep): Waits {
+    const { port, entrances } = this.run;
     const { patience, timeoutMs, warn } = this.options;
     const { ask: f, value = null, at, by, until, interrupt, omits, level, isOfLog } = step;
     const key = step.key === null ? null : `${step.key ?? 'x'}${this.options.keySuffix}`;
@@ -296,7 +292,14 @@ export class Script {
     // Behind a proxy, a different node may serve the request. So a refusal can be required only if no node may serve it.
     const isBehindProxy = nodes.some((node) => !this.run.members.includes(node));
     const isWaived = step.expect === 'refusal' && isBehindProxy && at !== 'any';
-    this.sinceNs = port.nowNs;
+    const sinceNs = port.nowNs;
+    const request = {
+      f,
+      ...(key !== null && { key }),
+      ...(omits !== undefined && { omits }),
+      ...(level !== undefined && { level }),
+      ...(isOfLog && { isOfLog }),
+    };
     const retrying: RetryingOperation = new RetryingOperation({
       step: isWaived ? { ...step, expect: 'anything' } : step,
       nodes,
@@ -305,34 +308,38 @@ export class Script {
       deadlineNs: this.deadlineNsOf(step, nodes),
       timeoutMs: step.timeoutMs ?? timeoutMs,
       withinMs: step.withinMs ?? this.options.withinMs,
-      invoke: (attempt) => {
-        // Sessions stay with one node, so each node has threads of its own.
-        const index = entrances.indexOf(by === undefined ? attempt.node : this.entranceOf(by));
-        const op = fromFunction(({ free }) => {
-          const thread = free.find((each) => each % entrances.length === index);
-          const request = { f, ...(key !== null && { key }) };
-          const marks = {
-            ...(omits !== undefined && { omits }),
-            ...(level !== undefined && { level }),
-            ...(isOfLog && { isOfLog }),
-          };
-          return { ...request, ...marks, ...attempt, ...(thread !== undefined && { thread }) };
-        });
-        clients.play(limit(1, op));
-        clients.dispatch(port.nowNs);
-      },
+      invoke: (attempt) =>
+        invoke(this.run, { ...request, ...attempt }, by === undefined ? attempt.node : this.entranceOf(by)),
       expected: (expected) =>
         this.expect({ ...expected, ...requestLevel(step, this.options.modelOptions) }, retrying),
     });
-    const [node] = this.numbered;
-    if (interrupt === undefined || node === undefined) {
-      this.retrying = retrying;
-      return;
-    }
-    const after = interrupt.after === 'each' ? (this.sweepRounds?.boundary ?? null) : interrupt.after;
-    const faults = interrupt.by.map((fault) => () => this.changeFault(fault));
-    const operation = interrupt.by.some((fault) => 'start' in fault) ? { f, key: key ?? '' } : null;
-    this.interruption = new Interruption({ run: this.run, asking: retrying, operation, node, after, faults });
+    this.operation = retrying;
+    if (interrupt === undefined) {
+      yield* dispatching(() => retrying.proceed(port.nowNs));
+      this.endOperation(retrying, (port.nowNs - sinceNs) / 1e6);
+    } else yield* this.interrupt(retrying, interrupt, key ?? '');
+    this.operation = null;
+  }
+
+  /** The operation gets one attempt, and nothing is expected of it. */
+  private *interrupt(
+    retrying: RetryingOperation,
+    { after: given, by }: NonNullable<OperationStep['interrupt']>,
+    key: string,
+  ): Waits {
+    const { run, sweeping } = this;
+    const after = given === 'each' ? (sweeping?.boundary ?? null) : given;
+    yield* playInterrupted(run, {
+      node: this.numbered[0]!,
+      after,
+      invoke: () => void retrying.proceed(run.port.nowNs),
+      hasCompleted: () => retrying.hasCompleted,
+      changes: this.changeFaults(by),
+      operation: by.some((fault) => 'start' in fault) ? { f: retrying.step.ask, key } : null,
+    });
+    this.hasSucceeded = retrying.hasAwaitedResult;
+    if (sweeping !== null && after === null)
+      sweeping.recorded ??= boundariesOf(run.breakpoint.heard.map((each) => each.message));
   }
 
   /** When a step stops trying. */
@@ -349,15 +356,15 @@ export class Script {
 
   /** If a program is slow to recover from a sweep's many faults, the sweep ends early. Earlier rounds still count. */
   private expect(expected: Expected, operation: RetryingOperation): void {
-    const { sweepRounds, run } = this;
+    const { sweeping } = this;
     const isMet = (operation.success === undefined) === (expected.outcome === 'refusal');
-    if (sweepRounds !== null && !sweepRounds.isRecording && expected.outcome === 'done') {
-      sweepRounds.abandon();
-      this.round = this.round.filter((step) => 'stop' in step);
+    if (sweeping !== null && sweeping.boundary !== null && expected.outcome === 'done') {
+      sweeping.isAbandoned = true;
+      this.steps = this.steps.filter((step) => 'stop' in step);
       return;
     }
-    const isVoid = !isMet && this.options.situation.onUnmet(expected, operation);
-    if (!isVoid) run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
+    const isVoid = !isMet && this.options.attempt.onUnmet(expected, operation);
+    if (!isVoid) record(this.run, expectedEvent(expected));
     const isJudged = this.options.record !== undefined;
     // A promise may explain a repair without a deadline too.
     const isUnrepaired = isJudged && expected.outcome === 'repair' && !operation.hasAwaitedResult;
@@ -376,39 +383,25 @@ export class Script {
   }
 
   private skipRest(): void {
-    this.steps.length = 0;
-    this.round = [];
-    this.sweepRounds = null;
-  }
-
-  private endInterruption(): void {
-    if (this.interruption !== null) this.hasSucceeded = this.interruption.operation.hasAwaitedResult;
-    if (this.interruption?.isRecording === true) this.sweepRounds?.record(this.interruption.messages);
-    this.interruption = null;
+    this.steps = [];
+    this.sweeping = null;
   }
 
   /** Skips requests without a Request-Id, since a node could not recognize them as duplicates. */
-  private repeat({ repeat, at }: Repeat): void {
+  private *repeat({ repeat, at }: Repeat): Waits {
     const request = this.sent.get(repeat);
-    if (request === undefined) return;
-    const { port, requests } = this.run;
-    const deadlineNs = port.inMs(this.options.patience.availabilityMs);
-    this.duplicate = new DuplicateRequest({ request, nodes: this.nodesAt(at), deadlineNs, requests });
+    if (request !== undefined)
+      yield* sendDuplicate(this.run, request, this.nodesAt(at), this.options.patience.availabilityMs);
   }
 
-  private endOperation(): void {
-    const { retrying } = this;
-    this.retrying = null;
-    this.duplicate = null;
-    this.call = null;
-    if (retrying === null) return;
+  private endOperation(retrying: RetryingOperation, tookMs: number): void {
     const { step } = retrying;
     const isServed = retrying.success !== undefined;
     this.hasSucceeded = retrying.hasAwaitedResult;
     if (!retrying.isRead) this.changedNs = null;
-    this.options.patience.onEnd(step, (this.run.port.nowNs - this.sinceNs) / 1e6, isServed);
+    this.options.patience.onEnd(step, tookMs, isServed);
     if (step.expect === 'eventually' && !retrying.hasAwaitedResult) {
-      this.options.situation.onStall(step);
+      this.options.attempt.onStall(step);
       this.skipRest();
     }
     if (!isServed && step.otherwise !== undefined) {
@@ -420,9 +413,8 @@ export class Script {
     if (replayableRequest !== undefined) this.sent.set(retrying.intended, replayableRequest);
     if (retrying.isWrite) this.written.set(retrying.intended, retrying.value);
     const comparison = this.clocks.onSuccess(retrying);
-    if (comparison !== undefined)
-      this.run.clients.recordNemesis(expectedEvent(comparison), this.run.port.nowNs);
-    this.options.situation.onSuccess(retrying);
+    if (comparison !== undefined) record(this.run, expectedEvent(comparison));
+    this.options.attempt.onSuccess(retrying);
     this.lastServedBy = retrying.success.completion.node ?? null;
     if (this.isRenumbering || this.isTentative) this.renumber(this.lastServedBy);
     this.isTentative = false;
@@ -433,11 +425,7 @@ export class Script {
   }
 
   private playNext(steps: readonly Step[]): void {
-    (this.sweepRounds === null ? this.steps : this.round).unshift(...steps);
-  }
-
-  private withLeaderFirst(leader: NodeId): readonly NodeId[] {
-    return [leader, ...this.run.members.filter((node) => node !== leader)];
+    this.steps.unshift(...steps);
   }
 
   /** The target nodes of an operation, to be tried in turn. */
@@ -457,19 +445,6 @@ export class Script {
     const entrance = entrances.find((one) => one === node) ?? entrances[(number - 1) % entrances.length];
     if (entrance === undefined) throw new RangeError('no node accepts client requests');
     return entrance;
-  }
-
-  private paramsOf({ start: _, nodes, from, to, ...others }: Start): ScheduleEntry['params'] {
-    const named = (group: Group): readonly NodeId[] =>
-      typeof group === 'string'
-        ? this.numbered.slice(group === 'all' ? 0 : 1)
-        : group.flatMap((number) => this.numbered[number - 1] ?? []);
-    return {
-      ...others,
-      ...(nodes && { nodes: named(nodes) }),
-      ...(from && { from: named(from) }),
-      ...(to && { to: named(to) }),
-    };
   }
 
   /** Replaces a value in the test with the one that was actually written, including inside a cas. */

@@ -5,11 +5,12 @@ import type { ClientPool } from '../client/clientPool.ts';
 import type { Op } from '../contract/event.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import type { BreakpointReport, FirstWrite } from '../contract/runtime.ts';
+import type { FirstWrite } from '../contract/runtime.ts';
 import type { ActiveFault } from '../contract/runView.ts';
 import type { Invocation } from '../generator/generator.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
+import type { BreakpointWatch } from './breakpointWatch.ts';
 import type { LeaderWatch } from './leader/leaderWatch.ts';
 import type { ProgressCheck } from './progress/progressCheck.ts';
 import type { WatchingPart } from './watchingPart.ts';
@@ -23,7 +24,6 @@ export interface Director extends WatchingPart {
   dispatch(nowNs: number): Next;
   /** Returns what to record for an operation that has completed. It may only say less than `completion` does. */
   amend?(invocation: Op, completion: Completion, nowNs: number): Completion;
-  onBreakpoint?(report: BreakpointReport): void;
   /** Called before healing, also if the time limit or an interrupt came before it was done. */
   onEnd?(isInterrupted: boolean): void;
   /** Called whenever the final reads are done. Returns any further ones. */
@@ -44,6 +44,7 @@ export interface DirectedRun {
   readonly progress: ProgressCheck;
   /** Requests outside the history. */
   readonly requests: BackgroundRequests;
+  readonly breakpoint: BreakpointWatch;
   /** The nodes, without the proxies in front of them. */
   readonly members: readonly NodeId[];
   /** The nodes that clients connect to. */

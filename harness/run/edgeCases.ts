@@ -21,7 +21,7 @@ import { nodesOf, specOfWorkload } from '../generator/workload.ts';
 import { firstWrongStep, isDefinedBy } from '../verdict/edgeCases.ts';
 import { scriptStep, type FinishedRun, type Step } from './followUp.ts';
 import type { RunnerOptions } from './runnerOptions.ts';
-import { waitUntil, type Waits } from './waits.ts';
+import { dispatching, sleep, type Waits } from './waits.ts';
 
 /** Far beyond the numbers of a workload's keys. Each attempt takes the next ten. */
 const firstKeyNumber = 1_000_000;
@@ -100,12 +100,12 @@ class Player {
 
   *playAll(questions: readonly Question[]): Waits {
     // The pause keeps the first request out of the event with which the run would have ended.
-    yield* this.pause(1);
+    yield* sleep(this.run.port, 1);
     // An earlier follow-up may have left operations open.
     yield* this.perform([]);
     for (const question of questions)
       for (let attempt = 0; attempt < attemptsMax && !this.judged.has(question.edgeCase); attempt++) {
-        if (attempt > 0) yield* this.pause(retryMs);
+        if (attempt > 0) yield* sleep(this.run.port, retryMs);
         yield* this.attempt(question);
       }
   }
@@ -124,7 +124,7 @@ class Player {
       const deadlineNs = port.inMs(lagMs);
       let isWrong: boolean | undefined;
       do {
-        if (isWrong === true) yield* this.pause(retryMs);
+        if (isWrong === true) yield* sleep(this.run.port, retryMs);
         const completion = yield* this.ask({ ...operation, thread: 0, ...(node && { node }) });
         session ??= completion.process;
         const isUsable = completion.type === 'ok' || (completion.type === 'fail' && expects !== undefined);
@@ -158,16 +158,8 @@ class Player {
     const { clients, port } = this.run;
     let last: Op | undefined;
     clients.playUnrecorded(list(invocations), (op) => (last = op));
-    for (;;) {
-      const next = clients.dispatch(port.nowNs);
-      if (next === 'done') return last;
-      yield next;
-    }
-  }
-
-  private pause(ms: number): Waits {
-    const { port } = this.run;
-    return waitUntil(port, () => false, port.inMs(ms));
+    yield* dispatching(() => clients.dispatch(port.nowNs));
+    return last;
   }
 }
 

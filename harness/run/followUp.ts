@@ -12,7 +12,7 @@ import type { Waits } from './waits.ts';
 /** A run whose faults are healed and whose final reads are over. */
 export interface FinishedRun
   extends
-    Omit<DirectedRun, 'members' | 'entrances' | 'firstWrite'>,
+    Omit<DirectedRun, 'members' | 'entrances' | 'firstWrite' | 'breakpoint'>,
     Pick<RunnerOptions, 'config' | 'workload' | 'stalls'> {
   /** How long to wait for every node to catch up. 0 if that is not demanded. */
   readonly catchUpMs: number;

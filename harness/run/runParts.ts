@@ -14,6 +14,7 @@ import { isHeld } from '../faults/heldFault.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
 import { Absences } from './absences/absences.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
+import { BreakpointWatch } from './breakpointWatch.ts';
 import type { DirectedRun, Director } from './director.ts';
 import { FaultInjection } from './faultInjection.ts';
 import { firstWriteOf } from './firstWrite.ts';
@@ -43,6 +44,7 @@ interface Phases {
 export class RunParts implements DirectedRun {
   readonly port = new RuntimePort();
   readonly requests = new BackgroundRequests((...request) => this.port.send(...request));
+  readonly breakpoint = new BreakpointWatch(this.port);
   readonly history: Op[] = [];
   readonly profile: ApiProfile;
   readonly timings: RunTimings;

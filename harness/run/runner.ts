@@ -117,7 +117,7 @@ export class Runner implements Run {
   }
 
   private handle(report: Report): void {
-    const { port, clients, requests, faults, director } = this.parts;
+    const { port, clients, requests, faults } = this.parts;
     switch (report.kind) {
       case 'start':
         return this.start();
@@ -139,7 +139,7 @@ export class Runner implements Run {
         return;
       case 'breakpoint-set':
       case 'message':
-        return director?.onBreakpoint?.(report);
+        return this.parts.breakpoint.onReport(report);
       case 'state':
       case 'from-function':
         return;
@@ -254,7 +254,7 @@ export class Runner implements Run {
     port.timers.set('phase', null);
     port.timers.set('generator', null);
     clients.divide(null);
-    port.clearBreakpoint();
+    this.parts.breakpoint.clear();
     faults.heal(this.interrupted ? 0 : timings.membersTimeoutMs);
   }
 

@@ -26,7 +26,6 @@ export class RuntimePort<Name = TimerName> {
   /** The wake-up that the runtime has scheduled. */
   private armedNs: number | null = null;
   private isFinished = false;
-  private hasBreakpoint = false;
 
   /** The timestamp of the report being handled. */
   get nowNs(): number {
@@ -88,8 +87,7 @@ export class RuntimePort<Name = TimerName> {
     return id;
   }
 
-  setBreakpoint(breakpoint: Breakpoint): void {
-    this.hasBreakpoint = true;
+  setBreakpoint(breakpoint: Breakpoint | null): void {
     this.commands.push({ kind: 'breakpoint', breakpoint });
   }
 
@@ -103,11 +101,6 @@ export class RuntimePort<Name = TimerName> {
 
   tellFunction(message: ToFunction): void {
     this.commands.push({ kind: 'to-function', message });
-  }
-
-  clearBreakpoint(): void {
-    if (this.hasBreakpoint) this.commands.push({ kind: 'breakpoint', breakpoint: null });
-    this.hasBreakpoint = false;
   }
 
   /** Ends the run. No further wake-ups are scheduled. */

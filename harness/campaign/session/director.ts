@@ -1,8 +1,7 @@
 /** Directs a run as a person tells it to. Faults go through the nemesis, so the history records them as in any other run. */
 import type { NodeId } from '../../base/ids.ts';
 import type { JsonObject } from '../../base/json.ts';
-import type { NemesisEvent, Op } from '../../contract/event.ts';
-import type { Completion } from '../../generator/interpreter.ts';
+import type { NemesisEvent } from '../../contract/event.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
 import type { RunPlan } from '../../targets/systemUnderTest.ts';
 import { SessionClients } from './clients.ts';
@@ -55,10 +54,4 @@ export class SessionDirector implements Director {
     const next = clients.dispatch(nowNs);
     return this.isFinishing && this.changes.length === 0 ? 'done' : next;
   }
-
-  amend(_invocation: Op, completion: Completion): Completion {
-    return completion;
-  }
-
-  onBreakpoint(): void {}
 }

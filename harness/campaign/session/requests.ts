@@ -5,7 +5,7 @@ import type { Op } from '../../contract/event.ts';
 import type { Invocation } from '../../generator/generator.ts';
 import type { RequestMove } from './session.ts';
 
-interface Situation {
+interface RequestContext {
   readonly key: string;
   /** A value that has not been written yet. */
   readonly fresh: number;
@@ -15,7 +15,7 @@ interface Situation {
 }
 
 /** Returns null if the request is not possible now. */
-type Request = (situation: Situation) => Pick<Invocation, 'f' | 'value'> | null;
+type Request = (context: RequestContext) => Pick<Invocation, 'f' | 'value'> | null;
 
 interface Requests extends Partial<Record<RequestMove['kind'], Request>> {
   readonly name: string;

@@ -18,7 +18,7 @@ import { noModelName } from '../../contract/submission.ts';
 import type { PlannedRun } from '../../run/plannedRun.ts';
 import { timingsDefault, type RunnerOptions } from '../../run/runnerOptions.ts';
 import { RuntimePort } from '../../run/runtimePort.ts';
-import { waitUntil, type Waits } from '../../run/waits.ts';
+import { sleepUntil, type Waits } from '../../run/waits.ts';
 import { FaultCalls, type FaultCallsOptions } from './faultCalls.ts';
 import { OperationCalls } from './operationCalls.ts';
 import { Recorder } from './recorder.ts';
@@ -161,7 +161,7 @@ export class FunctionRun implements PlannedRun {
     const { port } = this;
     if (call.kind === 'operation') return yield* this.operate(id, call, place);
     if ('ms' in call) {
-      yield* waitUntil(port, () => false, Math.ceil(port.inMs(call.ms)));
+      yield* sleepUntil(port, Math.ceil(port.inMs(call.ms)));
       if (call.kind === 'sleep') this.recorder.nemesis({ f: functionEvents.sleep, value: { ms: call.ms } });
     } else {
       const obstacle = yield* this.faults.play(call);

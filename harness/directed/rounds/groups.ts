@@ -2,9 +2,9 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { Absence, GroupKind } from '../../contract/round.ts';
+import { awaitRestarts, FaultSteps, type StartedFault } from '../../run/actions.ts';
 import type { DirectedRun } from '../../run/director.ts';
-import { FaultSteps, type StartedFault } from '../../run/faultSteps.ts';
-import { waitUntil, type Waits } from '../../run/waits.ts';
+import { sleep, type Waits } from '../../run/waits.ts';
 
 export const faultOfAbsence: Readonly<Record<Absence, string>> = {
   hold: 'partition',
@@ -13,8 +13,10 @@ export const faultOfAbsence: Readonly<Record<Absence, string>> = {
   kill: 'kill',
 };
 
-const microsecondNs = 1000;
-
+/**
+ * Between the calls of `leaveOut`, `absent` and `current` divide the members, `current` is not empty, and `started` is set exactly
+ * if a node is absent.
+ */
 export class Groups {
   /** The nodes outside the current group. */
   absent: readonly NodeId[] = [];
@@ -92,9 +94,8 @@ export class Groups {
   }
 
   private *takeEffect(): Waits {
-    const { port, faults } = this.run;
-    yield* waitUntil(port, () => !this.isStarting, faults.restartsDueNs);
+    yield* awaitRestarts(this.run);
     // In the history, the fault then starts before the next operation, and not with it.
-    yield* waitUntil(port, () => false, port.nowNs + microsecondNs);
+    yield* sleep(this.run.port, 0.001);
   }
 }

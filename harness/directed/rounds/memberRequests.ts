@@ -7,6 +7,7 @@ import type { Prng } from '../../base/prng.ts';
 import { roundEvents } from '../../contract/round.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { MembershipRequests } from '../../contract/system.ts';
+import { record } from '../../run/actions.ts';
 import type { DirectedRun } from '../../run/director.ts';
 import type { Waits } from '../../run/waits.ts';
 
@@ -31,14 +32,11 @@ export class MemberRequests {
 
   /** Takes removed nodes back first. Removing those out of the leader's reach is what lets two majorities drift apart. */
   change(leader: NodeId, count: number, unreachable: readonly NodeId[], prng: Prng): void {
-    const { clients, members, port } = this.run;
+    const { members } = this.run;
     const candidates = new Set([...this.removed, ...prng.shuffle(unreachable), ...prng.shuffle(members)]);
     for (const node of [...candidates].slice(0, count)) {
       const change = this.removed.has(node) ? 'add' : 'remove';
-      clients.recordNemesis(
-        { f: roundEvents.change, value: { at: leader, change, member: node } },
-        port.nowNs,
-      );
+      record(this.run, { f: roundEvents.change, value: { at: leader, change, member: node } });
       this.doubtful.add(node);
       this.request(leader, change, node, () => {
         if (change === 'add') this.removed.delete(node);

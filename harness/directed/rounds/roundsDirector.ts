@@ -2,10 +2,11 @@
 import type { NodeId } from '../../base/ids.ts';
 import { createPrng, type Prng } from '../../base/prng.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
-import type { NemesisEvent, Op } from '../../contract/event.ts';
+import type { Op } from '../../contract/event.ts';
 import { roundEvents, type Round, type RoundStart } from '../../contract/round.ts';
 import { isLeaderless } from '../../contract/systemDescription.ts';
 import { crashOf } from '../../faults/disk.ts';
+import { awaitLeader, record } from '../../run/actions.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
 import { Backlogs } from '../../run/progress/backlogs.ts';
 import type { RunnerOptions } from '../../run/runnerOptions.ts';
@@ -14,7 +15,6 @@ import { FollowerRequests } from './followers.ts';
 import { Groups } from './groups.ts';
 import { MemberRequests } from './memberRequests.ts';
 import type { Operations, Order } from './operations.ts';
-import { awaitSeenLeader } from './seenLeader.ts';
 
 export interface RoundsScript {
   readonly rounds: readonly Round[];
@@ -99,7 +99,7 @@ export class RoundsDirector implements Director {
     const { watch } = progress;
     const server = yield* progress.awaitService(members, this.ms(paces.start));
     progress.hasServed = server !== undefined;
-    if (watch.followsStatus) yield* awaitSeenLeader(this.run, members, this.ms(paces.election));
+    if (watch.followsStatus) yield* this.awaitSeenLeader(members);
     else if (!progress.canProbe) yield* watch.until(() => watch.hasRoles, this.ms(paces.election));
     if (!watch.hasRoles && !testsReferenceModel(this.options.config)) {
       watch.traffic.startLearning();
@@ -123,7 +123,7 @@ export class RoundsDirector implements Director {
     const restarted = returning ?? (group.includes(this.leader) ? this.leader : member);
     const start: RoundStart = { number, group, absent, absence, ...(restarts === true && { restarted }) };
     this.reportLeaders();
-    this.record(roundEvents.start, { ...start });
+    record(this.run, { f: roundEvents.start, value: { ...start } });
     this.backlogs.begin();
     yield* groups.leaveOut(absent, absence);
     if (restarts !== true || groups.isStarting) return;
@@ -204,7 +204,7 @@ export class RoundsDirector implements Director {
     const isTooSmall = group.length < majority && this.members?.isUnchanged !== false;
     if (this.isLeaderless || isTooSmall) return undefined;
     const sinceMs = port.elapsedMs();
-    if (watch.seesLeaders) yield* awaitSeenLeader(this.run, group, this.ms(paces.election));
+    if (watch.seesLeaders) yield* this.awaitSeenLeader(group);
     const leader = watch.leaderOf(group);
     if (leader !== undefined) {
       progress.onServed(port.elapsedMs() - sinceMs, leader !== this.leader);
@@ -212,6 +212,15 @@ export class RoundsDirector implements Director {
     }
     if (watch.seesLeaders && !this.mustServe) return undefined;
     return yield* this.awaitService(sinceMs);
+  }
+
+  /** Samples and messages show a new leader at once. A status has to be asked for, and the last one may be old. */
+  private awaitSeenLeader(group: readonly NodeId[]): Waits {
+    const { watch } = this.run.progress;
+    const isSeen = (): boolean => watch.leaderOf(group) !== undefined;
+    if (!watch.followsStatus) return watch.until(isSeen, this.ms(paces.election));
+    watch.forgetRoles(group);
+    return awaitLeader(this.run, isSeen, this.ms(paces.election));
   }
 
   private *awaitService(sinceMs = this.run.port.elapsedMs()): Waits<NodeId | undefined> {
@@ -251,7 +260,7 @@ export class RoundsDirector implements Director {
     if (leader === undefined && watch.seesLeaders) return false;
     this.leader = leader ?? this.prng.pick(group);
     if (seen !== undefined && watch.hasRoles)
-      this.record(roundEvents.leader, { node: seen, term: watch.views.get(seen)!.term });
+      record(this.run, { f: roundEvents.leader, value: { node: seen, term: watch.views.get(seen)!.term } });
     return true;
   }
 
@@ -266,12 +275,15 @@ export class RoundsDirector implements Director {
   private leaveTail(count = 0): void {
     const { leader, groups } = this;
     if (count > 0 && groups.absent.includes(leader) && !groups.isDown(leader))
-      this.record(roundEvents.tail, { at: leader, writes: this.backlogs.leaveTail(leader, count) });
+      record(this.run, {
+        f: roundEvents.tail,
+        value: { at: leader, writes: this.backlogs.leaveTail(leader, count) },
+      });
   }
 
   private *writeBacklog(count = 0): Waits {
     const writes = yield* this.backlogs.write(this.leader, count);
-    if (writes > 0) this.record(roundEvents.backlog, { at: this.leader, writes });
+    if (writes > 0) record(this.run, { f: roundEvents.backlog, value: { at: this.leader, writes } });
   }
 
   private changeMembers(count = 0): void {
@@ -337,10 +349,6 @@ export class RoundsDirector implements Director {
   private responses(invocations: readonly (Op | undefined)[], limit: number): Waits {
     const areComplete = (): boolean => !invocations.some((one) => this.operations.isOpen(one));
     return this.run.progress.watch.until(areComplete, this.ms(limit));
-  }
-
-  private record(f: string, value: NemesisEvent['value']): void {
-    this.run.clients.recordNemesis({ f, value }, this.run.port.nowNs);
   }
 
   private ms(multiple: number): number {

@@ -1,4 +1,4 @@
-/** Has a `Script` play each action of a generated run as steps of a directed test, and stops at a broken promise. */
+/** Plays the actions of a generated run, and stops at a broken promise. */
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf } from '../../base/json.ts';
 import { Facts, type Cluster } from '../../checkers/promises/facts.ts';
@@ -7,22 +7,21 @@ import { logDifferences, LogRecorder } from '../../checkers/promises/logRule.ts'
 import { retryGapMaxMs } from '../../checkers/promises/outcomeRules.ts';
 import { searchEvents } from '../../checkers/promises/record.ts';
 import type { NodeResponse } from '../../client/client.ts';
-import type { ObservedMessage } from '../../contract/breakpoint.ts';
 import type { NemesisEvent, Op } from '../../contract/event.ts';
-import type { BreakpointReport } from '../../contract/runtime.ts';
+import type { DeclaredFault } from '../../contract/schedule.ts';
 import type { Statement } from '../../contract/statement.ts';
 import type { Completion } from '../../generator/interpreter.ts';
+import { awaitAnswers, awaitFaults, awaitRestarts, invoke, record } from '../../run/actions.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
-import { waitUntil, type Waits } from '../../run/waits.ts';
-import type { OperationStep, Start, Step, Stop } from '../directedTest.ts';
-import { Patience } from '../patience.ts';
-import { Script } from '../script.ts';
-import { Situation } from '../situation.ts';
+import { sleep, waitUntil, type Waits } from '../../run/waits.ts';
+import { playInterrupted } from '../interruption.ts';
+import { nodeListsOf, withFirst } from '../numbering.ts';
 import {
   actionsOfSeries,
   beginsAtStartUp,
   valueLimit,
   type DrawnFault,
+  type Pause,
   type SearchAction,
   type Send,
   type Series,
@@ -41,6 +40,9 @@ export interface SearchScript {
   readonly recordsLogs?: boolean;
 }
 
+/** Starts a fault under a name, or stops the one that has it. */
+type Change = DeclaredFault | { readonly stop: string; readonly as: string };
+
 export class SearchDirector implements Director {
   readonly readsAll = true;
   readonly warnings = [];
@@ -55,11 +57,6 @@ export class SearchDirector implements Director {
   private active = new Map<string, { readonly start: string; readonly node: NodeId | undefined }>();
   private skews: readonly DrawnFault[] = [];
   private played = 0;
-  private script: Script | undefined;
-  /** The sender of the last message to the process that is observed. */
-  private lastHeard: NodeId | undefined;
-  /** The messages of the node at which faults are about to change. */
-  private messages: ObservedMessage[] = [];
   /** The details of requests, until they can be recorded. */
   private readonly details: NemesisEvent['value'][] = [];
   private readonly logs: LogRecorder | undefined;
@@ -82,7 +79,6 @@ export class SearchDirector implements Director {
   observe(op: Op): void {
     this.history.push(op);
     this.logs?.observe(op);
-    this.script?.handle(op);
   }
 
   onResponse({ outcome }: NodeResponse): void {
@@ -97,15 +93,6 @@ export class SearchDirector implements Director {
     if (f === 'read' && this.logs !== undefined && logOf !== undefined)
       this.details.push({ op: index, logs: this.logs.changes(this.run.members, logOf) });
     return completion;
-  }
-
-  onBreakpoint(report: BreakpointReport): void {
-    if (report.kind === 'breakpoint-set') this.messages = [];
-    else {
-      this.messages.push(report.message);
-      if (report.message.direction === 'received') this.lastHeard = report.message.peer;
-    }
-    this.script?.onBreakpoint(report);
   }
 
   onEnd(): void {
@@ -132,6 +119,15 @@ export class SearchDirector implements Director {
     return this.history.findLast(({ process }) => process !== 'nemesis');
   }
 
+  private get lastInvocation(): Op {
+    return this.history.findLast(({ type }) => type === 'invoke')!;
+  }
+
+  private get hasLastCompleted(): boolean {
+    const { lastInvocation } = this;
+    return this.history.findLast(({ process }) => process === lastInvocation.process) !== lastInvocation;
+  }
+
   private *playAll({ actions, isReal }: SearchScript): Waits {
     let isOutdated = true;
     let waitedMs = 0;
@@ -150,10 +146,10 @@ export class SearchDirector implements Director {
       if (ifOutdated && !isOutdated) continue;
       if ('send' in action) yield* action.retries ? this.retry(action) : this.send(action);
       else if ('series' in action) yield* this.sendAll(action);
-      else yield* 'faults' in action ? this.change(action) : this.play([action]);
+      else yield* 'faults' in action ? this.change(action) : this.pause(action);
       if (isLongWait) waitedMs = this.run.port.nowNs / 1e6;
     }
-    yield* this.play([{ wait: 'answers' }]);
+    yield* awaitAnswers(this.run);
   }
 
   /** Also true if there was no read, as in a run that has been shrunk. */
@@ -171,9 +167,9 @@ export class SearchDirector implements Director {
   }
 
   private *send(action: Send): Waits {
-    const { port, clients } = this.run;
+    const { run } = this;
     const {
-      send,
+      send: f,
       key,
       value = null,
       at,
@@ -186,80 +182,92 @@ export class SearchDirector implements Director {
     const { overlap = 1, patience } = this.statement;
     const node = this.numbered[at - 1]!;
     if (this.isAway(this.proxy ?? node))
-      return yield* this.play(interrupt ? this.changesTo(interrupt.faults) : []);
+      return yield* this.apply(interrupt ? this.changesTo(interrupt.faults) : []);
     if (awaitsMessageMs !== undefined) yield* this.awaitMessage(node, awaitsMessageMs);
-    yield* waitUntil(port, () => clients.busy < overlap);
-    // A script counts the messages of its node 1.
-    const order = [...new Set([node, ...this.numbered])];
-    const step: OperationStep = {
-      ...details,
-      ask: send,
-      key,
-      value,
-      at: 1,
-      by: order.indexOf(this.numbered[by - 1]!) + 1,
-      expect: 'anything',
-      isLeftOpen: true,
-      timeoutMs: 1000 * patience,
-      ...(interrupt && {
-        interrupt: { after: interrupt.after, by: this.changesTo(interrupt.faults, order) },
-      }),
-    };
-    yield* this.play([step], order);
-    const { index } = this.history.findLast(({ type }) => type === 'invoke')!;
-    if (Object.keys(details).length > 0) this.record(searchEvents.request, { op: index, ...details });
+    yield* waitUntil(run.port, () => run.clients.busy < overlap);
+    const request = { f, key, ...details, node: this.entranceOf(at), value, timeoutMs: 1000 * patience };
+    const send = (): void => invoke(run, request, this.entranceOf(by));
+    if (interrupt === undefined) send();
+    else {
+      const changes = this.changesTo(interrupt.faults);
+      yield* playInterrupted(run, {
+        node,
+        after: interrupt.after,
+        invoke: send,
+        hasCompleted: () => this.hasLastCompleted,
+        changes: this.apply(changes, awaitFaults),
+        operation: changes.some((change) => 'fault' in change) ? { f, key } : null,
+      });
+      yield* awaitRestarts(run);
+    }
+    if (Object.keys(details).length > 0)
+      this.record(searchEvents.request, { op: this.lastInvocation.index, ...details });
+  }
+
+  private entranceOf(number: number): NodeId {
+    const { entrances } = this.run;
+    return entrances.find((node) => node === this.numbered[number - 1]) ?? entrances[0]!;
+  }
+
+  private pause({ wait }: Pause): Waits {
+    return wait === 'answers' ? awaitAnswers(this.run) : sleep(this.run.port, wait);
   }
 
   private *sendAll(series: Series): Waits {
     for (const action of actionsOfSeries(series))
-      yield* 'send' in action ? this.send(action) : this.play([action]);
+      yield* 'send' in action ? this.send(action) : this.pause(action);
   }
 
   /** The node's traffic stands still from the message until the new faults are in force. No history shows that, so no restart falls into it. */
   private *change({ faults, atMessage }: SetFaults): Waits {
-    if (atMessage === undefined) return yield* this.play(this.changesTo(faults));
-    const { port } = this.run;
+    if (atMessage === undefined) return yield* this.apply(this.changesTo(faults));
+    const { port, breakpoint } = this.run;
     const { node, after, withinMs } = atMessage;
-    const isAwaited = ({ direction, count }: ObservedMessage): boolean =>
-      direction === after.direction && count === after.count;
-    this.messages = [];
-    port.setBreakpoint({ node: this.numbered[node - 1]!, after });
-    yield* waitUntil(port, () => this.messages.some(isAwaited), port.inMs(withinMs));
-    yield* this.play([{ wait: reactionMs }]);
-    const steps = this.changesTo(faults);
-    yield* this.play(steps.filter((step) => 'start' in step));
-    port.clearBreakpoint();
-    yield* this.play(steps.filter((step) => 'stop' in step));
+    breakpoint.set({ node: this.numbered[node - 1]!, after });
+    yield* waitUntil(port, () => breakpoint.hit !== undefined, port.inMs(withinMs));
+    yield* sleep(port, reactionMs);
+    const changes = this.changesTo(faults);
+    yield* this.apply(changes.filter((change) => 'fault' in change));
+    breakpoint.clear();
+    yield* this.apply(changes.filter((change) => 'stop' in change));
+  }
+
+  private *apply(changes: readonly Change[], awaitEach = awaitRestarts): Waits {
+    const { faults } = this.run;
+    for (const change of changes) {
+      if ('stop' in change) faults.stop(change.stop, false, change.as);
+      else faults.inject(change.fault, change.params);
+      yield* awaitEach(this.run);
+    }
   }
 
   private *awaitMessage(node: NodeId, limitMs: number): Waits {
-    const { port } = this.run;
-    this.lastHeard = undefined;
-    port.setBreakpoint({ node, after: null });
-    yield* waitUntil(port, () => this.lastHeard !== undefined, port.inMs(limitMs));
-    port.clearBreakpoint();
-    this.lastHeard = undefined;
-    yield* this.play([{ wait: reactionMs }]);
+    const { port, breakpoint } = this.run;
+    breakpoint.set({ node, after: null });
+    yield* waitUntil(port, () => breakpoint.lastReceived !== undefined, port.inMs(limitMs));
+    breakpoint.clear();
+    yield* sleep(port, reactionMs);
   }
 
   /** The last node to respond to the proxy before it acknowledges a write is taken for the leader. That only aims faults. */
   private *retry(action: Send): Waits {
-    const { port } = this.run;
+    const { port, breakpoint } = this.run;
     const { value } = action;
-    yield* this.play([{ wait: 'answers' }]);
+    yield* awaitAnswers(this.run);
     const endNs = port.inMs(1000 * this.statement.patience);
-    if (this.proxy !== undefined) port.setBreakpoint({ node: this.proxy, after: null });
+    if (this.proxy !== undefined) breakpoint.set({ node: this.proxy, after: null });
     let isServed = false;
     for (let attempt = 0, isLast = false; !isServed && !isLast; attempt++) {
-      if (attempt > 0) yield* this.play([{ wait: retryGapMaxMs / 2 }]);
+      if (attempt > 0) yield* sleep(port, retryGapMaxMs / 2);
       isLast = port.nowNs >= endNs;
       yield* this.send(value === undefined ? action : { ...action, value: value + attempt * valueLimit });
-      yield* this.play([{ wait: 'answers' }]);
+      yield* awaitAnswers(this.run);
       isServed = this.lastOfClients?.type === 'ok';
     }
-    port.clearBreakpoint();
-    if (isServed && action.send !== 'read' && this.lastHeard !== undefined)
-      this.numbered = [...new Set([this.lastHeard, ...this.numbered])];
+    breakpoint.clear();
+    const leader = this.proxy && breakpoint.lastReceived?.peer;
+    if (isServed && action.send !== 'read' && leader !== undefined)
+      this.numbered = withFirst(leader, this.numbered);
   }
 
   private isAway(node: NodeId): boolean {
@@ -268,32 +276,26 @@ export class SearchDirector implements Director {
     );
   }
 
-  /** The steps that replace the faults in force, for a script that numbers the processes in this order. */
-  private changesTo(faults: readonly DrawnFault[], order = this.numbered): readonly (Start | Stop)[] {
+  /** Makes these the faults in force, and returns the changes that bring that about. */
+  private changesTo(faults: readonly DrawnFault[]): readonly Change[] {
     const { killedMax = Infinity } = this.statement;
     const before = this.active;
-    const named = (group: readonly number[] = []): NodeId[] =>
-      group.map((number) => this.numbered[number - 1]!);
-    const numbers = (group: readonly number[]): number[] =>
-      named(group).map((node) => order.indexOf(node) + 1);
     let killed = [...before.values()].filter(({ start }) => start === 'kill').length;
-    const steps: (Start | Stop)[] = [];
+    const changes: Change[] = [];
     this.active = new Map();
-    for (const [at, { nodes, from, to, ...rest }] of this.withLastingSkew(faults).entries()) {
-      const skewName = at === 0 ? 'skew' : `skew-${at + 1}`;
-      const as =
-        rest.start === 'clock' ? skewName : JSON.stringify([rest, named(nodes), named(from), named(to)]);
+    for (const [at, { start, nodes, from, to, ...others }] of this.withLastingSkew(faults).entries()) {
+      const lists = nodeListsOf({ nodes, from, to }, this.numbered);
+      if (lists === undefined) continue;
+      const as = start === 'clock' ? `skew-${at}` : JSON.stringify([start, others, lists]);
       const isNew = !before.has(as) && !this.active.has(as);
-      if (isNew && rest.start === 'kill' && ++killed > killedMax) continue;
-      this.active.set(as, { start: rest.start, node: named(nodes)[0] });
-      if (!isNew) continue;
-      if (nodes !== undefined) steps.push({ ...rest, as, nodes: numbers(nodes) });
-      else if (from && to) steps.push({ ...rest, as, from: numbers(from), to: numbers(to) });
-      else steps.push({ ...rest, as, target: 'all', bytesPerSecond: null });
+      if (isNew && start === 'kill' && ++killed > killedMax) continue;
+      this.active.set(as, { start, node: lists.nodes?.[0] });
+      const aim = (lists.nodes ?? lists.from) ? lists : { target: 'all', bytesPerSecond: null };
+      if (isNew) changes.push({ fault: start, params: { ...others, ...aim, as } });
     }
-    for (const [as, { start }] of before) if (!this.active.has(as)) steps.push({ stop: start, as });
-    if (steps.some((step) => 'stop' in step)) this.record(searchEvents.ending, {});
-    return steps;
+    for (const [as, { start }] of before) if (!this.active.has(as)) changes.push({ stop: start, as });
+    if (changes.some((change) => 'stop' in change)) this.record(searchEvents.ending, {});
+    return changes;
   }
 
   /**
@@ -310,36 +312,7 @@ export class SearchDirector implements Director {
     return [...forward, ...faults.filter(({ start }) => start !== 'clock')];
   }
 
-  /** The script expects nothing, and looks for no leader. It is told of the proxy as a node, so that faults can name it. */
-  private *play(steps: readonly Step[], order = this.numbered): Waits {
-    const { run } = this;
-    this.script = new Script(
-      steps,
-      { ...run, members: order },
-      {
-        leadership: 'none',
-        candidate: order[0]!,
-        keySuffix: '',
-        lateReads: null,
-        looksAgain: false,
-        situation: new Situation(run, false),
-        patience: new Patience({ hasLeader: false, pace: undefined, settling: undefined }),
-        hasFixedLeader: false,
-        endsWhenUnmet: false,
-        timeoutMs: 1000 * this.statement.patience,
-        withinMs: undefined,
-        conditions: [],
-        warn: () => undefined,
-      },
-    );
-    for (;;) {
-      const next = this.script.dispatch(run.port.nowNs);
-      if (next === 'done') return;
-      yield next;
-    }
-  }
-
   private record(f: string, value: NemesisEvent['value']): void {
-    this.run.clients.recordNemesis({ f, value }, this.run.port.nowNs);
+    record(this.run, { f, value });
   }
 }

@@ -1,7 +1,14 @@
 /** Turns a part of a directed test into a script for a search. Its expectations are dropped, and so is all that the conditions do not allow. */
 import type { Prng } from '../../base/prng.ts';
 import type { Statement } from '../../contract/statement.ts';
-import type { DirectedTest, Group, OperationStep, Start, Step, Stop } from '../directedTest.ts';
+import {
+  faultsAfter,
+  type DirectedTest,
+  type Group,
+  type OperationStep,
+  type Start,
+  type Step,
+} from '../directedTest.ts';
 import { stepsOfTurns } from '../turns.ts';
 import type { DrawnFault, SearchAction, Send } from './actions.ts';
 import { delayMaxMsDefault, type Layout } from './drawFaults.ts';
@@ -138,13 +145,7 @@ export function fitsSearch({ workload }: DirectedTest, { data }: Statement): boo
 
 /** The same list if the step changes no fault. */
 function after(step: Step, faults: FaultsInForce): FaultsInForce {
-  if ('start' in step) return step.start === 'clock' ? faults : [...faults, step];
-  return 'stop' in step ? without(step, faults) : faults;
-}
-
-function without({ stop, as, isFirst }: Stop, faults: FaultsInForce): FaultsInForce {
-  const stopped = faults.filter((fault) => fault.start === stop && (as === undefined || fault.as === as));
-  return faults.filter((fault) => !(isFirst ? stopped.slice(0, 1) : stopped).includes(fault));
+  return 'start' in step && step.start === 'clock' ? faults : faultsAfter(step, faults);
 }
 
 /** A kill has its effect even if it ends at once. */

@@ -19,12 +19,12 @@ import { ordinaryPace } from '../../contract/pace.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { holdsLeader, isHeld, isOfAbsences } from '../../faults/heldFault.ts';
+import { awaitRestarts, FaultSteps, record, type StartedFault } from '../actions.ts';
 import type { DirectedRun } from '../director.ts';
-import { FaultSteps, type StartedFault } from '../faultSteps.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
 import { Reactions } from '../situations/reactions.ts';
 import { Stage, type Aim } from '../situations/stage.ts';
-import { waitUntil, type Waits } from '../waits.ts';
+import { sleep, sleepUntil, waitUntil, type Waits } from '../waits.ts';
 
 /** How often a run that is past its time limit asks whether they are over. */
 const stepMs = 100;
@@ -42,6 +42,7 @@ export function absencesMaxMs({ schedule, nodes }: RunConfig): number {
   return nodes * turnsMs.reduce((sum, ms) => sum + ms, 0);
 }
 
+/** At most one node is away at a time, and it has returned before the next turn begins. The run heals only once `isDone`, or is cut short. */
 export class Absences {
   private isDone = false;
   private readonly run: DirectedRun;
@@ -98,7 +99,7 @@ export class Absences {
     const entries = held.filter(({ atMs }) => atMs <= limitMs);
     const [first, ...further] = entries.filter(isOfAbsences);
     if (first !== undefined) {
-      yield* waitUntil(port, () => false, port.atMs(first.atMs));
+      yield* sleepUntil(port, port.atMs(first.atMs));
       yield* this.playRound(first);
       // The run's other faults were then too short to bring about a takeover.
       const allowedSeconds = Math.max(
@@ -108,7 +109,7 @@ export class Absences {
       if (this.longestMs > 1000 * allowedSeconds) for (const entry of further) yield* this.playRound(entry);
     }
     if (entries.some(holdsLeader)) {
-      yield* waitUntil(port, () => false, port.atMs(limitMs));
+      yield* sleepUntil(port, port.atMs(limitMs));
       yield* this.playLeader(entries.filter(holdsLeader));
     }
     this.isDone = true;
@@ -116,27 +117,26 @@ export class Absences {
 
   /** Uses the first of these entries that can reach the leader, unless its fault has already caused a failover. */
   private *playLeader(entries: readonly ScheduleEntry[]): Waits {
-    const { clients, port, faults } = this.run;
+    const { port, faults } = this.run;
     const { leaderWatch } = faults;
-    const record = (outcome: HoldOutcome): void =>
-      clients.recordNemesis({ f: 'failover', value: { outcome } }, port.nowNs);
+    const end = (outcome: HoldOutcome): void => record(this.run, { f: 'failover', value: { outcome } });
     if (!leaderWatch.observed.isKnown) return;
     const entry = entries.find((one) => this.reachesLeader(one));
-    if (entry === undefined) return record('out-of-reach');
+    if (entry === undefined) return end('out-of-reach');
     if (this.exercised.has(entry.fault)) return;
-    yield* waitUntil(port, () => !this.steps.isStarting, faults.restartsDueNs);
+    yield* awaitRestarts(this.run);
     const stage = this.stageOf(entry);
     const away = yield* this.takeAway(stage, entry, {});
     if (away === undefined) return;
     const [sinceMs, changes] = [port.elapsedMs(), leaderWatch.changes];
     yield* waitUntil(port, () => leaderWatch.changes > changes, port.inMs(entry.durationMs));
     const isReplaced = leaderWatch.changes > changes;
-    if (isReplaced) yield* waitUntil(port, () => false, port.inMs(Number(entry.params['outlastsLeaderMs'])));
+    if (isReplaced) yield* sleep(port, Number(entry.params['outlastsLeaderMs']));
     yield* stage.stop(away);
-    record(isReplaced ? 'replaced' : 'kept');
+    end(isReplaced ? 'replaced' : 'kept');
     // The old leader gets as long to return as it was away.
     const returnMs = Math.min(Math.round(port.elapsedMs() - sinceMs), absenceLimits.returnMs);
-    yield* waitUntil(port, () => false, port.inMs(returnMs));
+    yield* sleep(port, returnMs);
   }
 
   private reachesLeader({ params: { role } }: ScheduleEntry): boolean {
@@ -152,11 +152,11 @@ export class Absences {
   }
 
   private *playRound(entry: ScheduleEntry): Waits {
-    const { run, steps } = this;
+    const { run } = this;
     const stage = this.stageOf(entry);
     // The likely leader goes first. Its absence shows how long the timers are that the others' should outlast.
     for (const node of [stage.leader, ...stage.except(stage.leader)]) {
-      yield* waitUntil(run.port, () => !steps.isStarting, run.faults.restartsDueNs);
+      yield* awaitRestarts(this.run);
       const hadServed = yield* this.awaitService(stage);
       // Without service, an absence would show nothing. The end of the run finds out what is wrong.
       if (!hadServed || run.progress.stall !== undefined) return;
@@ -191,7 +191,7 @@ export class Absences {
     const awayMs = Math.round(port.elapsedMs() - sinceMs);
     yield* this.bringBack(stage, node, away);
     const absence: Absence = { node, awayMs, servedMs, ...(!this.canAskOthers(node) && { isUnasked: true }) };
-    clients.recordNemesis({ f: absenceEvent, value: absence }, port.nowNs);
+    record(this.run, { f: absenceEvent, value: absence });
     yield* this.awaitReturn(stage, servedMs ?? awayMs);
   }
 
@@ -243,9 +243,9 @@ export class Absences {
 
   /** A node that the others had to replace gets as long to find its place again. */
   private *awaitReturn(stage: Stage, neededMs: number): Waits {
-    const { clients, port, faults } = this.run;
+    const { clients, port } = this.run;
     const { wait } = stage;
-    yield* waitUntil(port, () => !this.steps.isStarting, faults.restartsDueNs);
+    yield* awaitRestarts(this.run);
     yield* wait.elapse(Math.max(1, Math.min(neededMs, absenceLimits.returnMs) / wait.paceMs));
     yield* wait.until(() => !clients.isWaiting, Math.min(2, absenceLimits.returnMs / wait.paceMs));
     clients.endWaiting(port.nowNs);

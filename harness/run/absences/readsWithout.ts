@@ -19,7 +19,7 @@ import { specOfWorkload } from '../../generator/workload.ts';
 import { pauseUntil, scriptStep, type FinishedRun, type Step } from '../followUp.ts';
 import { linksOf } from '../progress/missedWrite.ts';
 import type { RunTimings } from '../runnerOptions.ts';
-import { waitUntil, type Waits } from '../waits.ts';
+import { sleep, waitUntil, type Waits } from '../waits.ts';
 
 /** The last read of a key through the proxy. Responses are compared by their canonical names, as the checkers do. */
 interface FinalRead {
@@ -144,7 +144,7 @@ function* readAll(
     for (let left = reads; left.length > 0;) {
       yield* readOnce(run, left, responses);
       left = left.filter((read) => !isDone(responses, read));
-      if (left.length > 0) yield* waitUntil(port, () => false, port.inMs(pauseMs));
+      if (left.length > 0) yield* sleep(port, pauseMs);
     }
   }
   yield scriptStep(repeat(), port.inMs(timings.finalReadsTimeoutMs));

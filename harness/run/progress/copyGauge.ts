@@ -8,9 +8,9 @@ import type { Json } from '../../base/json.ts';
 import { attemptOutcome } from '../../client/outcome.ts';
 import { toWire } from '../../client/profile.ts';
 import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
-import type { WireOutcome } from '../../contract/runtime.ts';
 import { describeValue, nameOfValue } from '../../specs/describe.ts';
 import { casRegister } from '../../specs/register.ts';
+import { askEach } from '../actions.ts';
 import type { FinishedRun } from '../followUp.ts';
 import type { Waits } from '../waits.ts';
 import type { Gauge, Lag } from './lag.ts';
@@ -87,16 +87,10 @@ function readsFailed(run: FinishedRun, key: string): Phrase {
 }
 
 function* copiesOf(run: FinishedRun, nodes: readonly NodeId[], key: string): Waits<Copies> {
-  const { profile, requests, port, progress } = run;
+  const { profile } = run;
   const action = { kind: 'read', key } as const;
   const request = { ...toWire(profile, action), isOfOwnCopy: true } as const;
-  const timeoutMs = readTimeoutMs(run);
-  const outcomes = new Map<NodeId, WireOutcome>();
-  for (const node of nodes) {
-    const onOutcome = (outcome: WireOutcome): void => void outcomes.set(node, outcome);
-    requests.request({ purpose: `copy ${node}`, node, request, timeoutMs, onOutcome }, port.nowNs);
-  }
-  yield* progress.watch.until(() => outcomes.size === nodes.length, 2 * timeoutMs);
+  const outcomes = yield* askEach(run, nodes, request, readTimeoutMs(run));
   const copies = new Map<NodeId, Json>();
   for (const node of nodes) {
     const attempt = attemptOutcome(profile, action, outcomes.get(node) ?? { kind: 'timeout' });

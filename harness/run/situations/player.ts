@@ -16,10 +16,10 @@ import { losesMemory } from '../../faults/intervals.ts';
 import { isOfSituation, turnsIn, type Turn } from '../../faults/situationEntries.ts';
 import { specOfWorkload } from '../../generator/workload.ts';
 import { writesIn } from '../../generator/writes.ts';
+import { awaitRestarts, FaultSteps, record } from '../actions.ts';
 import type { DirectedRun } from '../director.ts';
-import { FaultSteps } from '../faultSteps.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
-import { endingAt, waitUntil, type Waits } from '../waits.ts';
+import { endingAt, sleepUntil, type Waits } from '../waits.ts';
 import { situations } from './index.ts';
 import { Reactions } from './reactions.ts';
 import { delay } from './means.ts';
@@ -74,7 +74,7 @@ export class SituationPlayer {
     const entries = this.options.config.schedule.filter(isOfSituation);
     const startMs = Math.min(...entries.map(({ atMs }) => atMs));
     const endMs = Math.max(...entries.map(({ atMs, durationMs }) => atMs + durationMs));
-    yield* waitUntil(port, () => false, port.atMs(Math.round(startMs)));
+    yield* sleepUntil(port, port.atMs(Math.round(startMs)));
     yield* endingAt(port, port.atMs(Math.round(endMs)), this.repeat(turnsIn(entries)));
     yield* this.clear();
     this.endTurn('cut-short');
@@ -108,7 +108,6 @@ export class SituationPlayer {
 
   private *play({ situation: name, entries }: Turn, pass: number, hasServed: boolean): Waits {
     const { run, steps, reactions } = this;
-    const { clients, port, faults } = run;
     const { invokedWrites } = reactions;
     const prng = createPrng(entries[0]!.seed).fork(`pass-${pass}`);
     const stage = new Stage({ run, steps, reactions, entries, prng });
@@ -116,13 +115,13 @@ export class SituationPlayer {
     // An edited or shrunk schedule may lack an entry.
     if (!needs.every((means) => entries.some(({ fault }) => means.includes(fault)))) return;
     this.stage = stage;
-    if (!stage.isLeaderKnown) faults.leaderWatch.onGuess();
-    clients.recordNemesis({ f: situationEvents.tried, value: { name } }, port.nowNs);
+    if (!stage.isLeaderKnown) run.faults.leaderWatch.onGuess();
+    record(run, { f: situationEvents.tried, value: { name } });
     this.record = this.startRecord(name);
     const isSeen = yield* situations[name].play(stage);
     const hasArisen = isSeen && hasServed && !stage.isSpoiled && reactions.invokedWrites > invokedWrites;
-    if (hasArisen) clients.recordNemesis({ f: situationEvents.arose, value: { name } }, port.nowNs);
-    this.record?.onPlayed(hasArisen);
+    if (hasArisen) record(run, { f: situationEvents.arose, value: { name } });
+    this.record.onPlayed(hasArisen);
   }
 
   private startRecord(name: SituationName): TurnRecord {
@@ -138,11 +137,9 @@ export class SituationPlayer {
   }
 
   private endTurn(ending: TurnOutcome['ending']): void {
-    const { record, run } = this;
-    if (record === undefined) return;
+    const value = this.record?.outcome(ending, this.stage?.caughtUp);
     this.record = undefined;
-    const value = record.outcome(ending, this.stage?.caughtUp);
-    run.clients.recordNemesis({ f: situationEvents.ended, value }, run.port.nowNs);
+    if (value !== undefined) record(this.run, { f: situationEvents.ended, value });
   }
 
   /** Nodes restart last, because that takes long and they may need their peers for it. */
@@ -159,7 +156,7 @@ export class SituationPlayer {
    */
   private *recover(): Waits<boolean> {
     const { port, faults } = this.run;
-    yield* waitUntil(port, () => !this.steps.isStarting, faults.restartsDueNs);
+    yield* awaitRestarts(this.run);
     const hasServed = yield* this.reactions.service(faults.members);
     faults.awaitLeaderUntil(port.inMs(this.reactions.paceMs / 5));
     yield* this.reactions.briefly(1 / 5);

@@ -6,6 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
 import type { Op, Process } from '../../contract/event.ts';
 import { hasWritten, writesIn, type IsWrite } from '../../generator/writes.ts';
+import { awaitLeader } from '../actions.ts';
 import type { DirectedRun } from '../director.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
 import type { Waits } from '../waits.ts';
@@ -123,9 +124,8 @@ export class Reactions {
     const hasReacted = (): boolean =>
       leader() !== undefined || (writes.count > 0 && leaderWatch.source === 'unknown');
     const limit = this.failsOver === false ? paces.unlikelyReaction : paces.reaction;
-    faults.awaitLeaderUntil(port.inMs(limit * this.paceMs));
-    const isReplaced = yield* this.until(hasReacted, limit);
-    faults.awaitLeaderUntil(port.nowNs);
+    yield* awaitLeader(this.options.run, hasReacted, limit * this.paceMs);
+    const isReplaced = hasReacted();
     // Delays are a share of the pace, so learning from a delayed election would raise both without end.
     if (isReplaced && !this.options.isDelayed()) progress.onServed(port.elapsedMs() - sinceMs, true);
     this.failsOver ||= isReplaced;

@@ -3,8 +3,8 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import type { LogExtent } from '../../contract/watcher.ts';
+import { awaitFaults, type FaultSteps, type StartedFault } from '../actions.ts';
 import type { DirectedRun } from '../director.ts';
-import type { FaultSteps, StartedFault } from '../faultSteps.ts';
 import type { Waits } from '../waits.ts';
 import type { Reactions } from './reactions.ts';
 import type { Means } from './means.ts';
@@ -94,7 +94,7 @@ export class Stage {
     const { run, steps, entries } = this.options;
     const [entry] = means.flatMap((name) => entries.filter(({ fault }) => fault === name));
     if (entry === undefined) return undefined;
-    yield* steps.settle();
+    yield* awaitFaults(run);
     // A timed fault may have changed the membership since the nodes were chosen.
     const isPossible = (nodes: readonly NodeId[] | undefined): boolean =>
       nodes === undefined || (nodes.length > 0 && nodes.every((node) => run.faults.members.includes(node)));

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
-import { Heartbeats } from '../../../harness/directed/heartbeats.ts';
+import { heartbeatSender } from '../../../harness/directed/heartbeats.ts';
+import { BreakpointWatch } from '../../../harness/run/breakpointWatch.ts';
 import { RuntimePort } from '../../../harness/run/runtimePort.ts';
 
 const listeners = [nodeId(2), nodeId(3)];
@@ -11,22 +12,25 @@ type Heard = Readonly<Record<number, number>>;
 
 function senderOf(...turns: readonly Heard[]): NodeId | null {
   const port = new RuntimePort();
-  const heartbeats = new Heartbeats(port, listeners, limitMs);
+  const breakpoint = new BreakpointWatch(port);
+  const listening = heartbeatSender({ port, breakpoint }, listeners, limitMs);
+  let step = listening.next();
   for (const [turn, node] of listeners.entries()) {
-    if (heartbeats.proceed() === 'done') break;
+    if (step.done === true) break;
     const startNs = port.nowNs;
-    heartbeats.onReport({ kind: 'breakpoint-set' });
+    breakpoint.onReport({ kind: 'breakpoint-set' });
     for (const [atMs, sender] of Object.entries(turns[turn] ?? {})) {
       port.advance(startNs + Number(atMs) * 1e6);
       const direction = nodeId(sender) === node ? 'sent' : 'received';
       const peer = nodeId(direction === 'sent' ? 1 : sender);
-      heartbeats.onReport({ kind: 'message', message: { node, peer, direction, count: 1, name: '9 bytes' } });
+      breakpoint.onReport({ kind: 'message', message: { node, peer, direction, count: 1, name: '9 bytes' } });
     }
     port.advance(startNs + limitMs * 1e6);
+    step = listening.next();
   }
-  assert.equal(heartbeats.proceed(), 'done');
+  assert.ok(step.done);
   assert.deepEqual(port.take().at(-1), { kind: 'breakpoint', breakpoint: null });
-  return heartbeats.sender;
+  return step.value ?? null;
 }
 
 describe('the sender of heartbeats', () => {

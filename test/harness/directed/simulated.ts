@@ -9,6 +9,7 @@ import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { clientProfileOf } from '../../../harness/client/profiles/index.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import type { Op } from '../../../harness/contract/event.ts';
+import type { Phrase } from '../../../harness/contract/messages/index.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import { withoutInvariants } from '../../../harness/simulator/invariants.ts';
 import {
@@ -35,6 +36,7 @@ export interface Played {
   readonly results: Results;
   readonly history: readonly Op[];
   readonly seconds: number;
+  readonly warnings: readonly Phrase[];
 }
 
 export interface PlayOptions {
@@ -81,13 +83,17 @@ export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = 
     test: test.name,
   };
   const prng = createPrng(`directed/${seed}`);
+  const run = directedRun(
+    test,
+    described({ config, workload, model, profile: clientProfileOf(model, options) }),
+  );
   const { history, failure, timeNs } = simulate({
     model: withoutInvariants(model),
     options,
     bug: bug ?? null,
     nodes: Array.from({ length: nodes }, (_, at) => nodeId(at + 1)),
     personality: quietPersonality,
-    run: directedRun(test, described({ config, workload, model, profile: clientProfileOf(model, options) })),
+    run,
     prng,
     trace: given.trace,
     limitMs: 600_000,
@@ -105,5 +111,5 @@ export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = 
       model,
     }),
   );
-  return { results, history, seconds: timeNs / 1e9 };
+  return { results, history, seconds: timeNs / 1e9, warnings: run.view(timeNs).warnings };
 }

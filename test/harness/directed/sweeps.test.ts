@@ -6,9 +6,9 @@ import { fieldsOf } from '../../../harness/base/json.ts';
 import type { BreakpointHit } from '../../../harness/contract/breakpoint.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import type { Op } from '../../../harness/contract/event.ts';
-import type { Sweep } from '../../../harness/directed/directedTest.ts';
+import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import { directedTestNamed, faultsIn, type DirectedTest } from '../../../harness/directed/index.ts';
-import { boundariesOf, SweepRounds } from '../../../harness/directed/sweepRounds.ts';
+import { boundariesOf } from '../../../harness/directed/boundaries.ts';
 import { Trace } from '../../../harness/simulator/trace.ts';
 import { en } from '../../../reports/story/en.ts';
 import { es } from '../../../reports/story/es.ts';
@@ -119,13 +119,8 @@ describe('a fault sweep', () => {
   it('covers one boundary even when its time is up, and reports the rest', () => {
     const { steps, ...rest } = test('partition-during-write');
     const hurried = steps.map((step) => ('sweep' in step ? { ...step, seconds: 0 } : step));
-    assert.equal(hitsIn(play({ ...rest, steps: hurried }, model('quorum')).history).length, 1);
-
-    const sweeping = new SweepRounds(hurried.at(-1) as Sweep, 0);
-    assert.notEqual(sweeping.nextRound('x1', 0), null);
-    sweeping.record([{ direction: 'sent' }, { direction: 'received' }]);
-    assert.notEqual(sweeping.nextRound('x2', 1), null);
-    assert.equal(sweeping.nextRound('x3', 2), null);
-    assert.deepEqual(sweeping.coverage, { swept: 1, total: 2 });
+    const { history, warnings } = play({ ...rest, steps: hurried }, model('quorum'));
+    assert.equal(hitsIn(history).length, 1);
+    assert.match(warnings.map(inEnglish).join(), /\b1 of \d+ /);
   });
 });

@@ -34,17 +34,21 @@ export type AttemptEnd =
 /** No cluster that waits for a timeout replaces its leader in less. */
 const failoverMinMs = 100;
 
-export class Situation {
+/**
+ * Each of `aimed`, `removed` and `failover` is set at most once, and only if the one before it is set. `early` never goes back to
+ * null, and then decides the attempt's end. Only the first unmet expectation can make it `refused`.
+ */
+export class AttemptWatch {
   /** Node 1 when the first fault started, and whether it was known to lead. */
   aimed: { readonly node: NodeId; readonly isKnown: boolean } | null = null;
   private readonly run: DirectedRun;
   private readonly mayRetry: boolean;
+  /** Set once a step has ended the attempt before its time. */
   private early: AttemptEnd | null = null;
   /** When node 1 was first cut off, paused or killed, and the number of elections until then. */
   private removed: { readonly atNs: number; readonly elections: number } | null = null;
-  private hasFailedOver = false;
-  private wasUninterrupted = false;
-  private wasRead = false;
+  /** The first operation that the others served after that. `isPrompt`: too soon for an election to have preceded it. */
+  private failover: { readonly isRead: boolean; readonly isPrompt: boolean } | null = null;
 
   /** `mayRetry`: if node 1 refuses, another attempt will follow. */
   constructor(run: DirectedRun, mayRetry: boolean) {
@@ -53,9 +57,9 @@ export class Situation {
   }
 
   get end(): AttemptEnd {
-    const isMissed =
-      this.wasUninterrupted && this.removed?.elections === this.run.faults.leaderWatch.elections;
-    return this.early ?? (isMissed ? { kind: 'missed', isRead: this.wasRead } : { kind: 'played' });
+    const { early, failover, removed, run } = this;
+    const isMissed = failover?.isPrompt === true && removed?.elections === run.faults.leaderWatch.elections;
+    return early ?? (isMissed ? { kind: 'missed', isRead: failover.isRead } : { kind: 'played' });
   }
 
   /** Call it before the fault starts. */
@@ -67,13 +71,11 @@ export class Situation {
 
   onSuccess({ step, isWrite, isFirstAttempt }: RetryingOperation): void {
     const { removed, run } = this;
-    if (step.at !== 'others' || removed === null || this.hasFailedOver) return;
-    this.hasFailedOver = true;
-    this.wasRead = !isWrite;
+    if (step.at !== 'others' || removed === null) return;
     // A follower may serve reads by itself, which is too little to doubt a known leader.
     const isTelling = isWrite || this.aimed?.isKnown === false;
-    this.wasUninterrupted =
-      isTelling && isFirstAttempt && run.port.nowNs - removed.atNs < failoverMinMs * 1e6;
+    const isPrompt = isTelling && isFirstAttempt && run.port.nowNs - removed.atNs < failoverMinMs * 1e6;
+    this.failover ??= { isRead: !isWrite, isPrompt };
   }
 
   /** Returns whether the attempt is void, so that the expectation must not be recorded. */
@@ -90,6 +92,6 @@ export class Situation {
   }
 
   onStall({ at }: OperationStep): void {
-    this.early ??= { kind: 'stalled', isFailover: at === 'others' && !this.hasFailedOver };
+    this.early ??= { kind: 'stalled', isFailover: at === 'others' && this.failover === null };
   }
 }
