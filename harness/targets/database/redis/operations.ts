@@ -29,7 +29,7 @@ export const operations: Operations<Connection> = {
   },
   cas: async (connection, { key, from, to }, node) => {
     await write(connection, node, async () => {
-      const isDone = await connection.server.eval(compareAndSet, 1, key, text(from), text(to));
+      const isDone = await runScript(connection, compareAndSet, key, text(from), text(to));
       if (isDone !== 1) throw new Refused(notHeld(key, from));
     });
   },
@@ -62,22 +62,33 @@ export const operations: Operations<Connection> = {
   },
   release: async (connection, { key, owner }, node) => {
     await write(connection, node, async () => {
-      const isDone = await connection.server.eval(compareAndDelete, 1, key, text(owner));
+      const isDone = await runScript(connection, compareAndDelete, key, text(owner));
       if (isDone !== 1) throw new Refused(`${text(owner)} does not hold ${key}`);
     });
   },
 };
 
+type AddCommand = (multi: ChainableCommander) => ChainableCommander;
+
+function read(connection: Connection, { options }: DatabaseNode, addCommand: AddCommand): Promise<unknown> {
+  return withRole(connection, addCommand, options['reads'] === 'primary');
+}
+
+/** A replica runs a script up to its first write, so it would refuse on a stale value as if it were the primary. */
+function runScript(connection: Connection, script: string, key: string, ...args: string[]): Promise<unknown> {
+  return withRole(connection, (multi) => multi.eval(script, 1, key, ...args), true);
+}
+
 /** Replicas also serve reads, so the node's role is read in the same transaction. */
-async function read(
+async function withRole(
   { server }: Connection,
-  { options }: DatabaseNode,
-  addCommand: (multi: ChainableCommander) => ChainableCommander,
+  addCommand: AddCommand,
+  needsPrimary: boolean,
 ): Promise<unknown> {
   const replies = await addCommand(server.multi().role()).exec();
   const [[, role] = [], [error, value] = []] = replies ?? [];
+  if (needsPrimary) requirePrimary(role);
   if (error) throw error;
-  if (options['reads'] === 'primary') requirePrimary(role);
   return value;
 }
 

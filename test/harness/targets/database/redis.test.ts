@@ -13,12 +13,19 @@ import { Rejected } from '../../../../harness/contract/definiteErrors.ts';
 
 describe('a Redis write that waits for replicas', () => {
   const node = { options: { wait: 1 } } as unknown as DatabaseNode;
-  /** A primary without replicas, on which every script returns this value. */
-  const connectionTo = (reply: number): Connection =>
-    ({ server: { eval: () => Promise.resolve(reply), wait: () => Promise.resolve(0) } }) as never;
-  const cas = (reply: number): Promise<unknown> =>
-    operations.cas?.(connectionTo(reply), { kind: 'cas', key: 'k', from: 1, to: 2 }, node) ??
+  /** A node without replicas, on which every script returns this value. */
+  function connectionTo(reply: number, role: readonly string[]): Connection {
+    const exec = () => Promise.resolve([role, reply].map((value) => [null, value]));
+    const multi = () => ({ role: () => ({ eval: () => ({ exec }) }) });
+    return { server: { multi, wait: () => Promise.resolve(0) } } as never;
+  }
+  const cas = (reply: number, role = ['master']): Promise<unknown> =>
+    operations.cas?.(connectionTo(reply, role), { kind: 'cas', key: 'k', from: 1, to: 2 }, node) ??
     Promise.resolve();
+
+  it('is not refused by a replica, whose value may be stale', async () => {
+    await assert.rejects(cas(0, ['slave', 'n1']), /the node is a replica/);
+  });
 
   it('has an unknown outcome if too few replicas acknowledge it', async () => {
     await assert.rejects(cas(1), (error: Error) => !('applied' in error));
