@@ -9,7 +9,15 @@ import { inferFromLists } from './lists.ts';
 import { Describer } from './describer.ts';
 import { type Order, orderOf } from './order.ts';
 import { inferFromRegisters } from './registers.ts';
-import { type Dialect, spendOn, type Transactions, transactionsOf, withoutMicros } from './transactions.ts';
+import {
+  aborted,
+  type Dialect,
+  spendOn,
+  type Transactions,
+  transactionsOf,
+  unseen,
+  withoutMicros,
+} from './transactions.ts';
 import { Writers } from './writers.ts';
 import type { Inference } from './inference.ts';
 
@@ -45,15 +53,23 @@ export function analysisOf(
   const analysis =
     ofHistory.get(cacheKey) ??
     (keys === undefined
-      ? analyse(history, dialect, budget, initial)
+      ? analyse(transactionsOf(history, dialect, budget, initial), budget)
       : withAssumption(keys, analysisOf(history, dialect, budget, undefined, initial), budget));
   ofHistory.set(cacheKey, analysis);
   return analysis;
 }
 
-function analyse(history: History, dialect: Dialect, budget: Budget, initial: Json): Analysis {
-  const spend = (): void => spendOn(budget, history.operations.length);
+/** The analysis if every open transaction has aborted. Below read committed, that a write was read does not prove a commit. */
+export function withOpenAborted({ txns: { history, dialect, initial } }: Analysis, budget: Budget): Analysis {
   const all = transactionsOf(history, dialect, budget, initial);
+  return analyse(
+    { ...all, status: all.status.map((status) => (status === unseen ? aborted : status)) },
+    budget,
+  );
+}
+
+function analyse(all: Transactions, budget: Budget): Analysis {
+  const spend = (): void => spendOn(budget, all.length);
   spend();
   const writersOfAll = new Writers(all);
   spend();
@@ -62,7 +78,7 @@ function analyse(history: History, dialect: Dialect, budget: Budget, initial: Js
   const writers = ambiguity === undefined ? writersOfAll : new Writers(txns);
   const findings = new Findings();
   const describer = new Describer(txns);
-  const infer = dialect === 'registers' ? inferFromRegisters : inferFromLists;
+  const infer = txns.dialect === 'registers' ? inferFromRegisters : inferFromLists;
   const found = infer(txns, writers, findings, describer);
   spend();
   const graph = graphOf(found.edges, txns.length);

@@ -28,7 +28,7 @@ import type { PromisedOrder } from './search/points.ts';
 import type { OrderKind } from './successors.ts';
 import type { Dialect, Transactions } from './transactions.ts';
 import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
-import { type Analysis, analysisOf } from './analysis.ts';
+import { type Analysis, analysisOf, withOpenAborted } from './analysis.ts';
 
 export const isolationLevels = [
   'read-uncommitted',
@@ -151,6 +151,8 @@ export function isolation(level: IsolationLevel, spec: SequentialSpec, initial: 
 function decide(level: Level, analysis: Analysis, budget: Budget): Verdict {
   const inferred = phenomenaIn(level, analysis, budget);
   const { promise, order } = level;
+  if (inferred.valid === false && !level.anomalies.includes('G1a'))
+    return phenomenaIn(level, withOpenAborted(analysis, budget), budget);
   if (inferred.valid !== true || !promise) return inferred;
   const isOpen = needsSearch(analysis, promise);
   const verdict = isOpen ? searchVerdict(analysis, promise, inferred, budget) : inferred;

@@ -103,6 +103,20 @@ function failureMessage(level: IsolationLevel, what: string, history: readonly O
 }
 
 describe('isolation levels against their definitions', () => {
+  agreesOn(
+    'read uncommitted is violated only if it still is after every open transaction has failed',
+    tape,
+    (numbers) => {
+      const history = smallHistory(numbers, 'lists', false);
+      const failed = history.map((op): Op => (op.type === 'info' ? { ...op, type: 'fail' } : op));
+      const holds = (ops: readonly Op[]) =>
+        isolation('read-uncommitted', listAppend).check(History.of(ops), unlimited).valid;
+      if (holds(failed) === true)
+        assert.equal(holds(history), true, failureMessage('read-uncommitted', 'may hold', history));
+    },
+    runs,
+  );
+
   for (const [held, readsBeforeWrites] of [
     ['lists', false],
     ['registers', false],

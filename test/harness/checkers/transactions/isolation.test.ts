@@ -34,6 +34,18 @@ function strict(spec: SequentialSpec, ops: readonly Op[]): Verdict {
 }
 
 describe('isolation', () => {
+  it('takes no open transaction as committed under read uncommitted, although its write was read', () => {
+    const validWith = (end: string) => {
+      const { history } = parseTransactions(
+        `spec: list-append
+        p0  |- append a 11, r a -> [12,11] -|
+        p1  |- append a 12, append a 13 -${end}`.replaceAll(/\n +/g, '\n'),
+      );
+      return isolation('read-uncommitted', listAppend).check(History.of(history), unlimited).valid;
+    };
+    assert.deepEqual(['?', 'x', '|'].map(validWith), [true, true, false]);
+  });
+
   it('explains why a history cannot be checked', () => {
     const reasons: [SequentialSpec, Op[], string][] = [
       [
