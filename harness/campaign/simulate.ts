@@ -42,7 +42,7 @@ import { Workers } from './workers.ts';
 export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   /** How many seeds to run. */
   readonly seeds?: number;
-  /** Search for this many seconds. Shrinking a failure takes its own time. `seeds` is then only an upper limit. */
+  /** Search for this many seconds, and at least until one seed has ended. Shrinking a failure takes its own time. `seeds` is then only an upper limit. */
   readonly budget?: number;
   /** The first seed; random by default. */
   readonly seed?: number;
@@ -122,7 +122,7 @@ function leavesUndecided({ challenge, failIf, profile }: SimOptions): boolean {
   return (challenge ?? failIf) !== undefined && name !== maelstromProfile.name;
 }
 
-/** `all` are the seeds of the whole campaign, which ends early once `overdue` aborts. */
+/** `all` are the seeds of the whole campaign, which ends early once `overdue` aborts and its first seed has ended. */
 async function runCampaign(
   workers: Workers,
   all: SeedRange,
@@ -138,6 +138,11 @@ async function runCampaign(
   const report = progressReporter(workers, range, tally, options);
   report();
   const enough = new AbortController();
+  const spent = new AbortController();
+  const endIfOverdue = (): void => {
+    if (overdue?.aborted === true && tally.seeds > 0) spent.abort();
+  };
+  overdue?.addEventListener('abort', endIfOverdue);
   const limit = failureLimitOf(options, flags);
   const stalls = new ProvenStalls();
   const slow = new SlowSeeds(options.onSlowSeed);
@@ -157,6 +162,7 @@ async function runCampaign(
     if (shard !== undefined) addToShard(trials, trial);
     if (tally.seeds > 0) report();
     if (limit.isReachedWith(trial) && tally.seeds < range.count) enough.abort();
+    endIfOverdue();
   };
   // A reference model's stall is cheap, and the first has to be proved anyway.
   const mayStallTwice = all.count > 1 && stopsAtFailure !== true;
@@ -164,7 +170,7 @@ async function runCampaign(
   const notes: Phrase[] = [...(workers.campaign.warnings ?? [])];
   try {
     await workers.runSeeds(range, jobs, add, {
-      enough: overdue === undefined ? enough.signal : AbortSignal.any([enough.signal, overdue]),
+      enough: AbortSignal.any([enough.signal, spent.signal]),
       provenStalls,
       openingTests,
       onNote: slow.onNote,

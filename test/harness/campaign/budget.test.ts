@@ -22,9 +22,10 @@ describe('sim --budget', function () {
     assert.match(stdout, /covered seeds 7 to 9; --seed 10 goes on from there/);
   });
 
-  it('gives no pass if no seed has ended', async () => {
-    const { valid, seeds, covered } = await simulate({ model: 'raft', budget: 0.001 });
-    assert.deepEqual([valid, seeds, covered], ['unknown', 0, undefined]);
+  it('finishes its first seed, however short it is', async () => {
+    const failing = { model: 'raft', bug: 'ack-before-commit', profile: 'partition', seed: 1, jobs: 1 };
+    const { failures, covered } = await simulate({ ...failing, budget: 0.001 });
+    assert.deepEqual([failures[0]?.seed, covered?.first], [1, 1]);
   });
 
   it('is refused where it would be ignored', async () => {
