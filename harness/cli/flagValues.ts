@@ -1,5 +1,21 @@
 /** Parsers for the values of flags. */
+import { accessSync, constants, mkdirSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { InvalidArgumentError } from 'commander';
+import { messageOf } from '../contract/exit.ts';
+
+/** A file that will be written. Its folder is created now, so that a wrong path shows before the work and not after it. */
+export function outputFile(path: string): string {
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    const existing = statSync(path, { throwIfNoEntry: false });
+    if (existing?.isDirectory() === true) throw new Error('it is a folder');
+    accessSync(existing === undefined ? dirname(path) : path, constants.W_OK);
+    return path;
+  } catch (error) {
+    throw new InvalidArgumentError(`${path} cannot be written: ${messageOf(error)}.`);
+  }
+}
 
 /** Parses an integer option within bounds (inclusive). */
 export function wholeNumber(min: number, max: number): (text: string) => number {

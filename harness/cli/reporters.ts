@@ -6,6 +6,7 @@ import { junitXml } from '../../reports/ci/junit.ts';
 import type { Suite } from '../../reports/ci/cases.ts';
 import type { Language } from '../contract/language.ts';
 import { writeAtomically } from '../store/runFolder.ts';
+import { outputFile } from './flagValues.ts';
 
 export interface Reporter {
   readonly kind: string;
@@ -33,7 +34,7 @@ function parseReporter(text: string, extraKinds: readonly string[]): Reporter {
   const at = text.indexOf('=');
   const [kind, file] = at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
   if (kind === 'github' && at < 0) return { kind };
-  if (['junit', ...extraKinds].includes(kind) && file !== '') return { kind, file };
+  if (['junit', ...extraKinds].includes(kind) && file !== '') return { kind, file: outputFile(file) };
   throw new InvalidArgumentError(
     `Expected ${[...extraKinds.map((name) => `${name}=FILE`), forms].join(', ')}.`,
   );

@@ -19,7 +19,9 @@ export interface Case {
 }
 
 export interface Suite {
+  /** CI servers know a test by this and the name of its case, so it is the same for every seed. */
   readonly name: string;
+  readonly seed?: number;
   readonly cases: readonly Case[];
 }
 
@@ -35,11 +37,11 @@ export function suiteOfRun(
 ): Suite {
   const shown = localized(results, language);
   const { model, submission = model, workload, seed, checkers, guarantee, problem, repro } = shown;
-  const name = `${submission} ${workload} seed ${seed}`;
+  const suite = { name: `${submission} ${workload}`, seed };
   if (problem !== undefined) {
     const [message = ''] = problem.explanation.split('\n', 1);
     return {
-      name,
+      ...suite,
       cases: [{ name: 'runs', outcome: 'error', seconds, message, detail: problem.explanation }],
     };
   }
@@ -58,7 +60,7 @@ export function suiteOfRun(
   const showsVerdict = results.valid === true || cases.some(({ outcome }) => outcome !== 'passed');
   // A crash, a stall or a broken invariant belongs to no check.
   const own = explanation?.checkers.length === 0 ? failureOf(explanation, repro, language) : undefined;
-  if (own === undefined && showsVerdict && cases.length > 0) return { name, cases };
+  if (own === undefined && showsVerdict && cases.length > 0) return { ...suite, cases };
   const verdict = {
     name: 'verdict',
     outcome: caseOutcome(results.valid),
@@ -66,7 +68,7 @@ export function suiteOfRun(
     message: reason,
     ...own,
   };
-  return { name, cases: [...cases, verdict] };
+  return { ...suite, cases: [...cases, verdict] };
 }
 
 const reproduce: ByLanguage<string> = { en: 'Reproduce', es: 'Para reproducirlo' };

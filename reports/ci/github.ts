@@ -12,9 +12,9 @@ const icons: Readonly<Record<CaseOutcome, string>> = {
 /** A table for each suite. */
 export function githubSummary(suites: readonly Suite[]): string {
   return suites
-    .map(({ name, cases }) =>
+    .map(({ name, seed, cases }) =>
       [
-        `### ${escapeMarkdown(name)}`,
+        `### ${escapeMarkdown(name)}${seed === undefined ? '' : ` seed ${seed}`}`,
         '',
         '| | check | details |',
         '|---|---|---|',

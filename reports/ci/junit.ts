@@ -9,6 +9,9 @@ export function junitXml(name: string, suites: readonly Suite[]): string {
     `<testsuites ${attributes({ name, ...countsOf(all) })}>`,
     ...suites.flatMap((suite) => [
       `  <testsuite ${attributes({ name: suite.name, ...countsOf(suite.cases) })}>`,
+      ...(suite.seed === undefined
+        ? []
+        : [`    <properties><property name="seed" value="${suite.seed}"/></properties>`]),
       ...suite.cases.map((one) => caseOf(suite, one)),
       '  </testsuite>',
     ]),

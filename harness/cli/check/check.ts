@@ -15,6 +15,7 @@ import { defaultBudgetSeconds, type CheckFileOptions } from '../../check/options
 import { validMapping, type Mapping } from '../../history/tables/mapping.ts';
 import { roleNamed, roles, type Columns } from '../../history/tables/roles.ts';
 import { shellQuote } from '../../text/shellQuote.ts';
+import { outputFile } from '../flagValues.ts';
 import { reporterFlag, reportTo, type OutputFlags } from '../reporters.ts';
 import { commonFlags, flag } from '../sharedFlags.ts';
 import { warningLine } from '../words.ts';
@@ -59,7 +60,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
       ),
     )
     .option('--brief', 'print only the verdicts, which is faster')
-    .option('--report <file>', 'also write an HTML report')
+    .option('--report <file>', 'also write an HTML report', outputFile)
     .optionsGroup('How to read the files:')
     .option(
       '--initial <value>',
@@ -94,7 +95,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .optionsGroup('Output:')
     .addOption(flag('json', { help: 'print the results as a JSON array' }))
     .addOption(reporterFlag())
-    .option('--export-edn <file>', "also write the history in Jepsen's EDN format")
+    .option('--export-edn <file>', "also write the history in Jepsen's EDN format", outputFile)
     .option('--list', 'list the specs, formats and guarantees')
     .helpOption('-h, --help', 'show this help')
     .addHelpText('after', `\n${sampleHistoriesText()}\n\n${epilogue}`)

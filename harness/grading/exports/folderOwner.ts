@@ -1,5 +1,5 @@
 /** Records which assignment an output folder belongs to, and keeps gradings out of every other folder. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { visible } from '../../../reports/data/text.ts';
 import { orElse } from '../../base/orElse.ts';
@@ -39,9 +39,15 @@ function foreignNamesIn(folder: string): readonly string[] {
   if (has(recordName, '.grades.csv.sha256') && has('gradebook.json', 'journal.jsonl')) return [];
   if (readGradebook(folder) !== undefined) return [];
   const isBegun = has(recordName, 'journal.jsonl');
-  return all.filter(
-    (name) => !litter.test(name) && !hiddenName.test(name) && !(isBegun && workingName.test(name)),
-  );
+  return all
+    .filter((name) => !litter.test(name) && !hiddenName.test(name) && !(isBegun && workingName.test(name)))
+    .filter((name) => !holdsNoFile(join(folder, name)));
+}
+
+/** True of a folder that has just been made for the file of `--reporter`. */
+function holdsNoFile(path: string): boolean {
+  const isEmpty = (): boolean => readdirSync(path).every((name) => holdsNoFile(join(path, name)));
+  return orElse(() => lstatSync(path).isDirectory() && isEmpty(), false);
 }
 
 /** Call it before the first file is written, so that a grading that stops at any point can be resumed. */

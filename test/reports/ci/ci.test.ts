@@ -64,7 +64,8 @@ line 1
       },
     } as unknown as Results;
     assert.deepEqual(suiteOfRun(results, 9), {
-      name: 'raft register seed 7',
+      name: 'raft register',
+      seed: 7,
       cases: [
         {
           ...{ name: 'linearizable', seconds: 9, outcome: 'failed' },
