@@ -1,11 +1,11 @@
 /** Runs the checkers on a history that no run folder describes, and describes the result. */
 import type { FailoverReport } from '../contract/failover.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
-import { atMost, shareOf } from '../checkers/budget.ts';
+import { shareOf } from '../checkers/budget.ts';
 import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
-import { message, phrase, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
+import { message, phrase, withCoded, type Coded } from '../contract/messages/index.ts';
 import type { Gap, InternalFailure, Problem, Results } from '../contract/results.ts';
 import type { Anomaly, Validity } from '../contract/verdict.ts';
 import { ignoredColumns, type Mapping } from '../history/tables/mapping.ts';
@@ -19,7 +19,7 @@ import { runChecks, unknownReasons, type CheckOutcome } from '../verdict/runChec
 import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
 import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
-import { isKeyValue, observes, readsNilOnlyAtFirst, valueFlow } from './valueFlow.ts';
+import { observes } from './valueFlow.ts';
 import { zeroStartOf } from './zeroStart.ts';
 
 /** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */
@@ -91,7 +91,6 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const hints = [
     ...singleNodeWarnings(outcome.checkers.get('convergence')),
     ...(isAsked ? conflictWarnings(outcome.checkers.get('no-lost-writes'), undefined) : []),
-    ...hintsFor(input, outcome.valid, effort),
   ].map((hint) => phrase`${input.recording.source.path}: ${hint}`);
   return checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
 }
@@ -102,12 +101,12 @@ export function millisecondsSince(startedMs: number): number {
 }
 
 /** What the checkers find, without explanations. It ignores missing evidence, which must not hide an ambiguity. */
-export function verdictOf(input: CheckInput, { startBudget }: Pick<Effort, 'startBudget'>): Validity {
+export function plainOutcome(input: CheckInput, { startBudget }: Effort): CheckOutcome {
   return evaluateProvenOrder(
     input,
     { startBudget, strongest: 'never', measured: 'never', minimisedMax: 0 },
     asPlanned,
-  ).outcome.valid;
+  ).outcome;
 }
 
 /** Reports a violation as unknown if it depends on an order that the timestamps do not prove. */
@@ -125,14 +124,7 @@ function evaluateProvenOrder(input: CheckInput, effort: Effort, planOf: PlanOf):
 /** The share of the budget for the first attempt, which starts from nil. */
 const nilAttemptShare = 0.75;
 
-const zeroStartWarnings = new Map<Validity, Phrase>([
-  [true, message('check.valid-only-if')],
-  ['unknown', message('check.invalid-unless')],
-  [false, message('check.assuming')],
-]);
-
 const unclearStart = message('check.unclear-start');
-const nilStartWarning = message('check.nil-start');
 
 /**
  * Checks from nil, and if that fails, from 0. The second result counts only as far as the history supports that start
@@ -148,18 +140,14 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
   if (!triesBothInitials || outcome.valid === true) return { input, outcome };
   // Reads of 0 leave weak isolation levels undecided from nil, if a transaction also writes 0.
   if (outcome.valid === 'unknown' && spec.name !== rwRegister.name) return { input, outcome };
+  const zeroStart = zeroStartOf(history, spec);
+  if (zeroStart === 'unsupported') return { input, outcome };
   const { plan } = checkInputOf(recording, {
     ...options,
     mapping: { ...options.mapping, spec: spec.name, initial: 0 },
   });
-  const zeroStart = zeroStartOf(history, spec);
   const fromZero = runChecks(history, planOf({ ...input, plan }), { ...effort, budget });
-  if (zeroStart !== 'shown' && fromZero.valid === false) return { input, outcome };
-  if (zeroStart === 'unsupported')
-    return {
-      input: { ...input, warnings: [...input.warnings, phrase`${path}: ${nilStartWarning}`] },
-      outcome,
-    };
+  if (zeroStart === 'possible' && fromZero.valid === false) return { input, outcome };
   if (zeroStart === 'possible') {
     const unclear = { ...input, plan: inconclusive(plan, unclearStart) };
     return { input: unclear, outcome: runChecks(history, planOf(unclear), { ...effort, budget }) };
@@ -173,7 +161,7 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
       ? fromZero.valid === true
       : fromZero.valid !== false || (violated || anomalies) < 0;
   if (!isBetter) return { input, outcome };
-  const warning = message('check.zero-start', { path, condition: zeroStartWarnings.get(fromZero.valid)! });
+  const warning = message('check.starts-at-zero', { path });
   return { input: { ...input, plan, warnings: [...input.warnings, warning] }, outcome: fromZero };
 }
 
@@ -181,29 +169,6 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
 function mayStartAtZero({ history, spec }: CheckInput): boolean {
   if (spec.name !== rwRegister.name) return /^(?:cas-)?register$/.test(spec.name);
   return !observes(history, spec, null) && observes(history, spec, 0);
-}
-
-/** Limits the search done for a hint. */
-const hintNodesMax = 1_000_000;
-
-/** Suggests flags that would change the verdict, but are too unlikely to justify withholding it. */
-function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): Phrase[] {
-  const { history, spec, options } = input;
-  const hasRegisters = isKeyValue(history, spec) || spec.name === 'rw-register';
-  if (valid === false && isInitialUnspecified(input) && hasRegisters) {
-    const [id] = [...valueFlow(history, spec).unwritten].find(([, isEarly]) => isEarly) ?? [];
-    const value = id === undefined ? '' : JSON.stringify(history.events.values.get(id));
-    if (value) return [message('check.maybe-initial', { value })];
-  }
-  if (valid !== true || spec.accesses === undefined) return [];
-  if (options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown') return [];
-  const strict = { ...input, history: history.readAs({ ...history.reading, nilRead: 'value' }) };
-  const isPlain = options.mapping.initial === undefined && input.plan.levels.join() === 'linearizable';
-  if (isPlain && readsNilOnlyAtFirst(strict.history, spec)) return [];
-  const ifStrict = verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) });
-  if (ifStrict === true || !observes(strict.history, spec, null)) return [];
-  if (ifStrict === 'unknown') return [message('check.nil-ignored')];
-  return [message('check.nil-after-write')];
 }
 
 const anomalyCount = ({ checkers, deciding }: CheckOutcome): number =>

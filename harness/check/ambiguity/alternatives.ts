@@ -2,6 +2,7 @@
 import { describeOutcome, describeWithResponse } from '../../checkers/describe.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
+import { doubtFromNotes } from '../../history/formats/clientNotes.ts';
 import { inEnglish } from '../../history/inEnglish.ts';
 import { overridden, type Mapping } from '../../history/tables/mapping.ts';
 import { typeOf } from '../../history/tables/statuses.ts';
@@ -35,13 +36,19 @@ export function remapped({ recording, options }: CheckInput, changes: Mapping): 
 
 export const mappingFlag = (mapping: Mapping): string => `--mapping ${shellQuote(JSON.stringify(mapping))}`;
 
-export function* eventOrders({ recording, options }: CheckInput, valid: boolean): Iterable<Alternative> {
+/** A line that was skipped, or read as a note, may be an operation. Only the user can tell which. */
+export function* missingOperations({ recording }: CheckInput, valid: boolean): Iterable<Alternative> {
+  const { skipped, history } = recording;
+  if (skipped !== undefined) yield { choice: message('check.skipped-operation', { skipped }) };
+  const choice = valid ? undefined : doubtFromNotes(history.events);
+  if (choice !== undefined) yield { choice };
+}
+
+export function* eventOrders({ recording, options }: CheckInput): Iterable<Alternative> {
   if (recording.outOfOrderWarning === undefined || options.sort !== undefined) return;
   const sorted = { ...options, sort: 'time' } as const;
-  const inFileOrder = message(valid ? 'check.valid' : 'check.invalid');
-  const inTimeOrder = message(valid ? 'check.invalid' : 'check.valid');
   yield {
-    choice: message('check.order-matters', { inFileOrder, inTimeOrder }),
+    choice: message('check.two-orders'),
     warning: recording.outOfOrderWarning,
     apply: () => checkInputOf(readRecording(recording.source, sorted), sorted),
   };
@@ -116,18 +123,26 @@ function mayStartWithData({ recording: { mapped }, options: { mapping } }: Check
   return !mapped.table.values(mapped.mapping.columns.event).some((type) => typeOf(type) === 'invoke');
 }
 
-/** A value that was never written, such as -1, may be a client's placeholder for a missing value. */
+/** A value that was never written may be a client's placeholder for a missing value, such as -1, or be there from the start. */
 export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const { history, spec, options, recording } = input;
   if (valid || !isInitialUnspecified(input) || options.mapping.nulls !== undefined) return;
   const [removeOp] = ['dequeue', 'pop'].filter((f) => spec.operations.some((operation) => operation.f === f));
   const hasTransactions = spec.operations.some(({ f }) => f === 'txn');
   if (removeOp === undefined && !hasTransactions && !isKeyValue(history, spec)) return;
-  const unwritten = [...valueFlow(history, spec).unwritten.keys()].map((id) => history.events.values.get(id));
-  const token = hasTransactions && mayStartWithData(input) ? unwritten[0] : unwritten.find(isNullToken);
-  if (token === undefined) return;
-  const [text, known] = [JSON.stringify(token), recording.mapped?.mapping.nulls ?? []];
-  const nulls = [...known, token];
+  const unwritten = [...valueFlow(history, spec).unwritten].map(([id, isEarly]) => ({
+    value: history.events.values.get(id),
+    isEarly,
+  }));
+  const mayBeInitial = removeOp === undefined && (!hasTransactions || mayStartWithData(input));
+  const tokens = unwritten
+    .filter(({ value, isEarly }) => isNullToken(value) || (isEarly && mayBeInitial))
+    .map(({ value }) => value)
+    // Each key has only one initial value.
+    .slice(0, Math.max(1, history.events.keyNames.size));
+  if (tokens.length === 0) return;
+  const [text, known] = [JSON.stringify(tokens[0]), recording.mapped?.mapping.nulls ?? []];
+  const nulls = [...known, ...tokens];
   yield {
     choice:
       removeOp === undefined

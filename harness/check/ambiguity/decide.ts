@@ -1,15 +1,15 @@
 /**
- * Handles ambiguous files with one rule: if plausible mappings give different verdicts, withhold the verdict and
- * report the ambiguity.
+ * The one rule for doubt about a file: a verdict stands only if every plausible reading gives it. Otherwise it is unknown, and the
+ * reason has both results and the flag that settles it. A reading whose check gives up confirms nothing.
  */
 import { unknownVerdict } from '../../contract/verdict.ts';
-import type { Phrase } from '../../contract/messages/index.ts';
+import { joined, message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
-import { doubtFromNotes } from '../../history/formats/clientNotes.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
-import type { CheckOutcome } from '../../verdict/runChecks.ts';
+import { withCodedAnomalies } from '../../verdict/codedAnomalies.ts';
+import { unknownReasons, type CheckOutcome } from '../../verdict/runChecks.ts';
 import { levelsIn } from '../../verdict/strongest.ts';
-import { checkedFileOf, evaluate, verdictOf, type CheckedFile } from '../evaluate.ts';
+import { checkedFileOf, evaluate, plainOutcome, type CheckedFile } from '../evaluate.ts';
 import type { CheckInput } from '../input.ts';
 import { judgeFolder } from '../judgeFolder.ts';
 import type { Effort } from '../options.ts';
@@ -19,10 +19,12 @@ import {
   eventOrders,
   initialStates,
   missingKeys,
+  missingOperations,
   nullTokens,
   statusColumns,
   type Alternatives,
 } from './alternatives.ts';
+import { expiringKeys, nilReads } from './emptyReads.ts';
 import { outcomeFlags } from './flags.ts';
 import { uncertainOutcomes } from './outcomes.ts';
 import { relatedSpecs } from './specs.ts';
@@ -30,6 +32,7 @@ import { omittedZeros, refusedSwaps } from './zeros.ts';
 
 /** Listed in the order in which they apply to a file, so that a later alternative can build on an earlier one. */
 const kinds: readonly Alternatives[] = [
+  missingOperations,
   eventOrders,
   statusColumns,
   outcomeFlags,
@@ -39,6 +42,8 @@ const kinds: readonly Alternatives[] = [
   omittedZeros,
   nullTokens,
   initialStates,
+  nilReads,
+  expiringKeys,
   uncertainOutcomes,
   clockSkew,
 ];
@@ -53,13 +58,11 @@ export function decide(input: CheckInput, effort: Effort): CheckedFile {
   if (input.unclear !== undefined && judged !== false)
     return withoutVerdict(input, input.unclear, milliseconds);
   // Operations may seem to have failed only because the file was read in the wrong way.
-  const valid = judged === 'unknown' && gaps !== undefined ? verdictOf(input, effort) : judged;
-  if (valid === 'unknown') return result;
-  const doubt = valid ? undefined : doubtFromNotes(input.recording.history.events);
-  if (doubt !== undefined) return withoutVerdict(input, doubt, milliseconds);
+  const asRead = judged === 'unknown' && gaps !== undefined ? plainOutcome(input, effort) : result.outcome;
+  if (asRead.valid === 'unknown') return result;
   const pointless = new Set<Phrase>();
-  const choice = decisiveChoice(input, valid, kinds, effort, pointless);
-  if (choice !== undefined) return withoutVerdict(input, choice, milliseconds);
+  const doubt = firstDoubt(input, asRead.valid, kinds, effort, pointless);
+  if (doubt !== undefined) return withoutVerdict(input, reasonOf(doubt, asRead), milliseconds);
   if (pointless.size === 0) return result;
   const warnings = result.input.warnings.filter((warning) => !pointless.has(warning));
   return checkedFileOf({ ...result.input, warnings }, result.outcome, milliseconds);
@@ -74,28 +77,46 @@ export function undecidedOutcome(history: History, plan: CheckPlan, reason: Phra
   return { history, plan, valid: 'unknown', levels: levelsIn(checkers), checkers, deciding: plan.levels };
 }
 
-/** The first alternative that reverses the verdict, alone or together with later ones. Adds to `pointless` the warnings of alternatives that confirm it. */
-function decisiveChoice(
+interface Doubt {
+  readonly choice: Phrase;
+  /** What the other reading gives. Absent if only the user can supply that reading. */
+  readonly other?: CheckOutcome | undefined;
+}
+
+/** The first alternative that does not confirm the verdict, alone or together with later ones. Adds to `pointless` the warnings of those that do. */
+function firstDoubt(
   input: CheckInput,
   valid: boolean,
   generators: readonly Alternatives[],
   effort: Effort,
   pointless?: Set<Phrase>,
-): Phrase | undefined {
+): Doubt | undefined {
   for (const [at, alternativesOf] of generators.entries())
     for (const { choice, apply, warning } of alternativesOf(input, valid)) {
-      if (apply === undefined) return choice;
-      const other = unlessRejected(apply);
-      const verdict = other && verdictOf(other, effort);
-      if (verdict === !valid) return choice;
-      if (verdict === valid && warning !== undefined) pointless?.add(warning);
-      if (
-        other &&
-        !valid &&
-        verdict === false &&
-        decisiveChoice(other, valid, generators.slice(at + 1), effort)
-      )
-        return choice;
+      if (apply === undefined) return { choice };
+      const reread = unlessRejected(apply);
+      if (reread === undefined) continue;
+      const other = plainOutcome(reread, effort);
+      if (other.valid !== valid) return { choice, other };
+      if (warning !== undefined) pointless?.add(warning);
+      const later = valid ? undefined : firstDoubt(reread, valid, generators.slice(at + 1), effort);
+      if (later !== undefined) return { choice, other: later.other };
     }
   return undefined;
+}
+
+function reasonOf({ choice, other }: Doubt, asRead: CheckOutcome): Phrase {
+  const otherwise = other === undefined ? [] : [message('check.read-otherwise', { result: resultOf(other) })];
+  return joined([choice, message('check.as-read', { result: resultOf(asRead) }), ...otherwise], '\n');
+}
+
+function resultOf(outcome: CheckOutcome): Phrase {
+  if (outcome.valid === true) return message('check.valid');
+  if (outcome.valid === 'unknown') return message('check.undecided', { why: unknownReasons(outcome)[0]! });
+  const checkers = withCodedAnomalies(outcome, { isBrief: true });
+  const violated = outcome.deciding.map((name) => checkers.get(name)!).find(({ valid }) => valid === false)!;
+  const [first] = violated.anomalies;
+  return message('check.violated', {
+    proof: first ? phraseOf(first, first.explanation) : message('no-reason'),
+  });
 }

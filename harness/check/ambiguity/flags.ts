@@ -1,5 +1,6 @@
 /** Finds true/false columns that may say whether operations took effect. */
 import type { Json } from '../../base/json.ts';
+import { isHarmless } from '../../history/formats/unchecked.ts';
 import { isFlag, splitsBy, type Split } from '../../history/tables/flags.ts';
 import type { FlagMeaning, MappedTable } from '../../history/tables/mapping.ts';
 import { presence } from '../../history/tables/nested.ts';
@@ -34,7 +35,7 @@ export function* outcomeFlags(input: CheckInput, valid: boolean): Iterable<Alter
     const splits = splitsBy(mapped, name);
     // A column such as `retried` or `shard` is no reason to doubt a valid history, or that an operation ended.
     const isWeak = splits.some((split) => split.isWeak);
-    if (isWeak && (valid || isNumeric(mapped, name))) continue;
+    if (isWeak && ((valid && isHarmless(name)) || isNumeric(mapped, name))) continue;
     // Inside a response, a false `found` can only mean that nothing was found.
     const isCertain = valid || isWeak || presence.test(name.split('.')[1] ?? '');
     for (const meaning of isCertain ? (['refused'] as const) : (['refused', 'info'] as const))

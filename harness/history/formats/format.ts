@@ -21,6 +21,8 @@ export interface HistoryRead {
   readonly history: History;
   /** Irregularities that were tolerated, one sentence each. */
   readonly warnings: readonly string[];
+  /** Set if something that may be an operation could not be read: what that is. A warning has its line. */
+  readonly skipped?: string;
   /** Set if invocation times are missing, so that only the order within each process is known. */
   readonly isTimeless?: boolean;
   /** Set if times have an unknown unit instead of nanoseconds. */
@@ -35,6 +37,8 @@ export interface HistoryRead {
   readonly claim?: { readonly levels: readonly Guarantee[]; readonly reason: string };
   /** Set if the workload is known to start with no keys. */
   readonly startsEmpty?: boolean;
+  /** Set if the store's results show that Knossos checked it, so that its conventions are stated. */
+  readonly isForKnossos?: boolean;
   /** Set if a completion repeats the argument of a write, as in Jepsen, instead of holding a response. */
   readonly repeatsArguments?: boolean;
   /** Set if the format has a place for these marks, even if the file has none. */

@@ -108,7 +108,11 @@ export function readHistoryFile(
     const logs = asLogs(recorded, format === edn ? given.consumerMarks : undefined);
     const history = logs?.history ?? recorded;
     const notes = logs?.warningsFor(file, lineOfGiven, isTimeless) ?? [];
-    const read = { ...given, warnings: [...given.warnings, ...notes] };
+    const read = {
+      ...given,
+      ...(logs?.skipped && { skipped: logs.skipped }),
+      warnings: [...given.warnings, ...notes],
+    };
     if (logs) lineOf = (index) => lineOfGiven(logs.origin[index] ?? index);
     const outOfOrder = isTimeless ? undefined : firstOutOfOrder(history.events);
     if (outOfOrder === undefined) return { ...read, history, isTimeless, lineOf };

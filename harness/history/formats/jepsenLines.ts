@@ -46,7 +46,7 @@ export function jepsenLines(
     const start = operation.exec(line.text);
     if (!start) {
       if (line.text.trim() !== '') seen.other ??= line;
-      if (resemblesOperation.test(line.text)) unchecked.add(skippedOperation, line.number);
+      if (resemblesOperation.test(line.text)) unchecked.addOperation(skippedOperation, line.number);
       continue;
     }
     if (line.isBroken) reject(line.number, notUtf8);

@@ -14,6 +14,8 @@ export interface Store {
   /** Its `--consistency-models`, in Elle's names. */
   readonly models: readonly string[];
   readonly modelsFlag: string;
+  /** Its `results.edn` has the fields of Knossos's analysis. */
+  readonly isForKnossos: boolean;
 }
 
 /** The path of a file in a store folder, gzipped or not. */
@@ -30,10 +32,12 @@ export function storeOf(file: string): Store | undefined {
   const option = (names: string): string | undefined =>
     new RegExp(` (?:${names})[ =]+(\\S+)`).exec(command)?.[1];
   const modelsFlag = /--expected-consistency-model/.exec(command)?.[0] ?? '--consistency-models';
+  const results = storeFile(folder, 'results.edn');
   return {
     workload: option('-w|--workload') ?? basename(dirname(folder)),
     models: option(modelsFlag)?.split(',') ?? [],
     modelsFlag,
+    isForKnossos: results !== undefined && /:(?:analyzer|configs|final-paths)\s/.test(headOf(results)),
   };
 }
 

@@ -36,6 +36,7 @@ export function withWorkloadConventions(file: string, given: HistoryRead): Histo
     ...read,
     history: events === read.history.events ? read.history : new History(events, read.history.reading),
     startsEmpty: store?.workload === 'lin-kv' || hasMaelstromKvErrors(events),
+    isForKnossos: store?.isForKnossos === true,
     ...(claim && { claim }),
   };
 }

@@ -44,7 +44,8 @@ function operationsIn(file: string, source: ByteSource, unchecked?: Unchecked): 
     const corrupt = prefix !== undefined && text.includes(prefix) ? text.slice(text.indexOf(prefix)) : '';
     const operation = operationOf(text) || corrupt;
     prefix ??= /^\{"[^"]*"/.exec(operation)?.[0];
-    if (operation === '' && resemblesOperation(text)) unchecked?.add(skippedOperation, next.value.number);
+    if (operation === '' && resemblesOperation(text))
+      unchecked?.addOperation(skippedOperation, next.value.number);
     if (operation !== '' && next.value.isBroken) reject(next.value.number, notUtf8);
     return `${operation}\n`;
   });

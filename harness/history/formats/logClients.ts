@@ -10,7 +10,7 @@ import type { Op } from '../../contract/event.ts';
 import type { LogPart } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';
-import type { ConsumerMarks } from './format.ts';
+import type { ConsumerMarks, HistoryRead } from './format.ts';
 import { Consumer, type Part } from './logConsumer.ts';
 import { isKafkaHistory, listOf, stepsOf, type LogStep } from './logOperations.ts';
 import { freeProcesses } from './retiredProcesses.ts';
@@ -19,7 +19,7 @@ import { Unchecked } from './unchecked.ts';
 /** Client operations other than sends and polls. None of them changes a log. */
 const controlOps: ReadonlySet<string> = new Set(['assign', 'subscribe', 'crash', 'debug-topic-partitions']);
 
-export interface SingleLogs {
+export interface SingleLogs extends Pick<HistoryRead, 'skipped'> {
   readonly history: History;
   /** The original index of each event. */
   readonly origin: readonly number[];
@@ -47,6 +47,7 @@ export function asLogs(given: History, marks?: ConsumerMarks): SingleLogs | unde
   }
   return {
     ...split(given, transactions, marks),
+    ...unchecked.skipped,
     warningsFor: (file, lineOf, isTimeless) => {
       if (isTimeless) unchecked.add('transactions as a whole, because the file has no invocations');
       if (marks === undefined && given.events.fNames.find('assign') !== noName)

@@ -48,21 +48,22 @@ export function stepsOf({ invocation, completion }: Operation, unchecked: Unchec
   const completed = microsOf(completion?.value ?? null) ?? [];
   const micros = [...completed, ...invoked.slice(completed.length)];
   if (micros.length === 0 && !sameValue(value, []))
-    unchecked.add('an operation that is not a list of sends and polls', index);
+    unchecked.addOperation('an operation that is not a list of sends and polls', index);
   return micros.map(([f, first, second = null], at): LogStep => {
     if (f === 'poll') {
       if (first === null && completion?.type === 'ok') return { f, pages: {} };
       const isReadable =
         isObject(first) && Object.values(first).every((page) => page === null || Array.isArray(page));
       if (isReadable) return { f, pages: first };
-      if ((first ?? null) !== null) unchecked.add('a poll whose result is not a map of lists', index);
+      if ((first ?? null) !== null)
+        unchecked.addOperation('a poll whose result is not a map of lists', index);
       return { f, pages: undefined };
     }
     const [, , sent = null] = invoked[at] ?? [f];
     const hasOffset = listOf(second).length === 2 && !sameValue(second, sent);
     const [offset = null, message = null] = hasOffset ? listOf(second) : [null, sent];
     if (!sameValue(hasOffset ? message : (second ?? sent), sent))
-      unchecked.add('a send whose invocation and completion have different messages', index);
+      unchecked.addOperation('a send whose invocation and completion have different messages', index);
     return { f: 'send', key: keyText(first ?? null), message, offset };
   });
 }

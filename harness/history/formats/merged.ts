@@ -14,7 +14,7 @@ import { Times } from '../tables/times.ts';
 import { withoutTotals } from '../tables/totals.ts';
 import { csv } from './csv.ts';
 import { withBytesOf } from './fileBytes.ts';
-import type { HistoryFormat, RowsOf } from './format.ts';
+import type { HistoryFormat, HistoryRead, RowsOf } from './format.ts';
 import { sortedByTime } from './timeOrder.ts';
 import { Unchecked } from './unchecked.ts';
 
@@ -35,7 +35,8 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
   return {
     ...format,
     read: (name, onBytes, mapping) => {
-      const skipped: string[] = [];
+      const notes: string[] = [];
+      const unread: Pick<HistoryRead, 'skipped'> = {};
       const all = Table.of(
         name,
         parts.flatMap((part, at) => {
@@ -47,7 +48,8 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
           );
           const { warnings = [] } =
             part.format === csv ? withoutTotals(Table.of(part.file, rows), mapping?.columns) : {};
-          skipped.push(...warnings, ...unchecked.warnings(part.file));
+          notes.push(...warnings, ...unchecked.warnings(part.file));
+          Object.assign(unread, unchecked.skipped);
           return rows
             .slice(0, rows.length - warnings.length)
             .map(({ line, fields }) => ({ line: at * linesPerFile + line, fields }));
@@ -56,7 +58,7 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
       const { process = 'process' } = columnsOf(all.names, mapping?.columns);
       const table = all.with(process, clientsOf(all, process, parts));
       const found = readTable(table, mapping, format === csv);
-      const read = { ...found, warnings: [...skipped, ...found.warnings] };
+      const read = { ...found, ...unread, warnings: [...notes, ...found.warnings] };
       if (read.mapped === undefined) return read;
       rejectIncomparable(read.mapped, format === csv);
       if (read.mapped.mapping.columns.event === undefined) return read;

@@ -1,5 +1,5 @@
 /**
- * Lists what a reader drops although it could hide a violation. Every such warning has the same form, so that a user or
+ * Lists what a reader drops although it says something about the data. Every such warning has the same form, so that a user or
  * a script can find them all:
  *
  *     history.edn:12: not checked: the field 'version' (40 times)
@@ -15,6 +15,7 @@ export const skippedOperation = 'a line that resembles an operation, but is not 
 
 export class Unchecked {
   private readonly found = new Map<string, { readonly place: number | undefined; count: number }>();
+  private firstSkipped: string | undefined;
 
   /** Counts one occurrence. `place` is a line, or whatever `warnings` can convert to one. */
   add(what: string, place?: number): void {
@@ -22,6 +23,17 @@ export class Unchecked {
     const known = this.found.get(name);
     if (known) known.count++;
     else this.found.set(name, { place, count: 1 });
+  }
+
+  /** Counts what may be an operation or its result, so that no verdict stands without it. */
+  addOperation(what: string, place: number): void {
+    this.firstSkipped ??= what;
+    this.add(what, place);
+  }
+
+  /** What `HistoryRead` says about the first of those. */
+  get skipped(): { readonly skipped?: string } {
+    return this.firstSkipped === undefined ? {} : { skipped: this.firstSkipped };
   }
 
   /** Counts a field of a response that the reader ignored, unless it says nothing about the data. */
@@ -47,7 +59,7 @@ const harmlessWords: ReadonlySet<string> = new Set(
   [
     'time timestamp ts date at start end latency duration elapsed took ms us ns sec timeout',
     'node host hostname server replica peer region zone pod port addr address ip url endpoint leader',
-    'process client thread worker session pid index line trace span request req attempt attempts retry retries',
+    'process client thread worker session pid index line trace span request req attempt attempts retry retries retried',
     'level lvl logger caller source msg comment note description debug exception error err reason stack phase',
     'id uuid tag unseen',
   ].flatMap((words) => words.split(' ')),

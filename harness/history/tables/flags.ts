@@ -3,7 +3,7 @@ import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { inEnglish } from '../inEnglish.ts';
 import { canonicalName } from '../operationNames.ts';
-import type { MappedTable } from './mapping.ts';
+import type { MappedTable, Mapping } from './mapping.ts';
 import { presence } from './nested.ts';
 import { missingColumn } from './roles.ts';
 import { isCallWord, statusNamed, statusOf, typeOf, type Status } from './statuses.ts';
@@ -96,11 +96,11 @@ export function statusIn({ table, mapping }: MappedTable, f: string, row: number
   return statusOf(f, { status, error, output: null }, mapping.statuses);
 }
 
-/** Throws UsageError unless these are true/false columns. */
-export function rejectUnusableFlags(table: Table, names: readonly string[]): void {
-  for (const name of names) {
+/** Throws UsageError unless these columns exist, and those that are given a meaning hold true or false. */
+export function rejectUnusableFlags(table: Table, flags: Mapping['flags'] = {}): void {
+  for (const [name, meanings] of Object.entries(flags)) {
     if (!table.names.includes(name)) throw missingColumn(table.file, table.names, name);
-    const row = otherRow(table, name);
+    const row = Object.keys(meanings).length === 0 ? -1 : otherRow(table, name);
     if (row >= 0)
       table.reject(row, `expected true or false in ${name}, found ${JSON.stringify(table.cell(name, row))}`);
   }

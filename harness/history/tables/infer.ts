@@ -23,7 +23,7 @@ export function inferMapping(raw: Table, given: Mapping, isText: boolean): Mappe
   const filled = isText ? withNulls(raw, nulls) : withFirstOfEnum(raw, columnsOf(raw.names, chosen).f);
   const table = withJoinedKey(withCallsSplit(filled, chosen), chosen);
   rejectMissingColumns(table.file, table.names, chosen);
-  rejectUnusableFlags(table, Object.keys(flags ?? {}));
+  rejectUnusableFlags(table, flags);
   const event = chosen.event ?? eventColumn(table, chosen);
   const columns =
     event === undefined ? operationColumns(table, chosen) : eventColumns(table, { ...chosen, event });

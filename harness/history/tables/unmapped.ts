@@ -1,4 +1,4 @@
-/** Finds unmapped columns that could be the output, the key or an error. */
+/** Finds unmapped columns that could be the output, the key, an error or a time to live. */
 import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { inEnglish } from '../inEnglish.ts';
@@ -53,6 +53,16 @@ export function possibleErrors(mapped: MappedTable): string[] {
     const cells = mapped.table.values(name).filter((cell) => !isNoError(cell));
     return cells.length > 0 && cells.map(keyText).every(isError);
   });
+}
+
+/** Columns that give some operation a time to live. Zero or less means none, as in Redis. */
+export function possibleLifetimes(mapped: MappedTable): string[] {
+  const isLifetime = (cell: Json): boolean => cell !== false && !(Number(cell) <= 0);
+  return unknownColumns(mapped).filter(
+    (name) =>
+      /ttl(?!e)|lease(?<!release)|expir|lifetime|timetolive/.test(inEnglish(name)) &&
+      mapped.table.values(name).some(isLifetime),
+  );
 }
 
 export const isRead = (f: string): boolean =>

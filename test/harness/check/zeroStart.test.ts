@@ -20,31 +20,26 @@ describe('registers that may start at 0', () => {
   const folder = temporaryFolder();
 
   for (const [title, text, valid, says] of [
-    ['hide no lost update after a set-up', alone('[:w :a 0]') + lostUpdate, false, /start at nil/],
-    ['hide no write skew after a set-up', alone('[:w :a 0] [:w :b 0]') + writeSkew, false, /start at nil/],
-    [
-      'are not shown by a read of an own write',
-      alone('[:w :a 0] [:r :a 0]') + lostUpdate,
-      false,
-      /start at nil/,
-    ],
+    ['hide no lost update after a set-up', alone('[:w :a 0]') + lostUpdate, false, /^$/],
+    ['hide no write skew after a set-up', alone('[:w :a 0] [:w :b 0]') + writeSkew, false, /^$/],
+    ['are not shown by a read of an own write', alone('[:w :a 0] [:r :a 0]') + lostUpdate, false, /^$/],
     [
       'are shown by a read before any write',
       twoReads + alone('[:w :b 0]'),
       true,
-      /only if registers start at 0/,
+      /registers start at 0, since/,
     ],
     [
       'are shown by a read of another key',
       alone('[:w :b 0]') + twoReads,
       true,
-      /only if registers start at 0/,
+      /registers start at 0, since/,
     ],
     [
       'are shown by a read before an own write',
       alone('[:r :a 0] [:w :a 0]'),
       true,
-      /only if registers start at 0/,
+      /registers start at 0, since/,
     ],
     [
       'cannot be told from an aborted read',
@@ -71,6 +66,6 @@ describe('registers that may start at 0', () => {
       spec: 'rw-register',
     });
     assert.equal(valid, true);
-    assert.match(warnings.join(), /only if registers start at 0/);
+    assert.match(warnings.join(), /registers start at 0, since/);
   });
 });

@@ -44,15 +44,16 @@ describe("a command's output", () => {
       assert(read(`${page}.html`).includes('<html lang="es"'), page);
   });
 
-  it("gives check's hints in Spanish, but not in its JSON", async () => {
+  it("gives check's doubts in Spanish, but not in its JSON", async () => {
     const events = [
       { process: 0, type: 'invoke', f: 'read', value: null },
       { process: 0, type: 'ok', f: 'read', value: 7 },
     ];
     writeFileSync(join(folder(), 'h.jsonl'), events.map((event) => JSON.stringify(event)).join('\n'));
-    const { stdout, stderr } = await run('check @/h.jsonl --spec register --json --report @/h.html', spanish);
-    assert.match(stdout, /if that is the initial value/);
-    for (const text of [stderr, read('h.html')]) assert.match(text, /si es el valor inicial/);
+    const json = await run('check @/h.jsonl --spec register --json --report @/h.html', spanish);
+    assert.match(json.stdout, /if that is the initial value/);
+    const { stdout } = await run('check @/h.jsonl --spec register', spanish);
+    for (const text of [stdout, read('h.html')]) assert.match(text, /si es el valor inicial/);
   });
 
   it('prefers --language to the variable, and rejects an unknown language', async () => {

@@ -1,4 +1,4 @@
-/** Why `check` withholds a verdict on an ambiguous file, and which flags would change a verdict. */
+/** Why `check` withholds a verdict on an ambiguous file, and which flags settle it. */
 import { entry, type Texts } from '../message.ts';
 
 export const checkMessages = {
@@ -6,9 +6,21 @@ export const checkMessages = {
     en: () => 'valid',
     es: () => 'válido',
   }),
-  'check.invalid': entry({
-    en: () => 'invalid',
-    es: () => 'inválido',
+  'check.violated': entry<Texts<'proof'>>({
+    en: ({ proof }) => `invalid: ${proof}`,
+    es: ({ proof }) => `inválido: ${proof}`,
+  }),
+  'check.undecided': entry<Texts<'why'>>({
+    en: ({ why }) => `undecided (${why})`,
+    es: ({ why }) => `indeterminado (${why})`,
+  }),
+  'check.as-read': entry<Texts<'result'>>({
+    en: ({ result }) => `as read, the history is ${result}`,
+    es: ({ result }) => `tal como se leyó, el historial es ${result}`,
+  }),
+  'check.read-otherwise': entry<Texts<'result'>>({
+    en: ({ result }) => `read the other way, it is ${result}`,
+    es: ({ result }) => `leído de la otra forma, es ${result}`,
   }),
   'check.unreadable-record': entry<Texts<'file'>>({
     en: ({ file }) => `${file} cannot be read, so it is unknown how the run ended`,
@@ -24,11 +36,16 @@ export const checkMessages = {
     es: () =>
       'la carpeta no tiene recorded.json ni results.json, así que solo se evaluaron su configuración y su historial, que pueden no mostrar una caída, un invariante roto o un fallo sin efecto',
   }),
-  'check.order-matters': entry<Texts<'inFileOrder' | 'inTimeOrder'>>({
-    en: ({ inFileOrder, inTimeOrder }) =>
-      `the history is ${inFileOrder} in file order but ${inTimeOrder} in time order; pass --sort file or --sort time`,
-    es: ({ inFileOrder, inTimeOrder }) =>
-      `el historial es ${inFileOrder} en el orden del archivo, pero ${inTimeOrder} en orden temporal; usa --sort file o --sort time`,
+  'check.two-orders': entry({
+    en: () =>
+      'the events were read in file order, but their times give another; pass --sort file or --sort time',
+    es: () =>
+      'los eventos se leyeron en el orden del archivo, pero sus tiempos dan otro; usa --sort file o --sort time',
+  }),
+  'check.skipped-operation': entry<Texts<'skipped'>>({
+    en: ({ skipped }) => `the file has ${skipped}; correct or remove the line that the warning names`,
+    es: ({ skipped }) =>
+      `el archivo tiene algo que no se pudo leer (${skipped}); corrige o elimina la línea que indica el aviso`,
   }),
   'check.uninvoked-update': entry<{ f: string; index: number }>({
     en: ({ f, index }) =>
@@ -205,52 +222,27 @@ export const checkMessages = {
     es: ({ kind, explanation }) =>
       `esta ejecución falló dentro del clúster (${kind}: ${explanation}); el veredicto solo abarca el historial`,
   }),
-  'check.valid-only-if': entry({
-    en: () => 'the history is valid only if',
-    es: () => 'el historial solo es válido si',
-  }),
-  'check.invalid-unless': entry({
-    en: () => 'the history is invalid unless',
-    es: () => 'el historial es inválido salvo si',
-  }),
-  'check.assuming': entry({
-    en: () => 'these results assume that',
-    es: () => 'estos resultados suponen que',
-  }),
   'check.unclear-start': entry({
     en: () =>
       'the history is valid only if registers start at 0, but each read of 0 may have seen a write; pass --initial 0 or --initial nil',
     es: () =>
       'el historial solo es válido si los registros empiezan en 0, pero cada lectura de 0 pudo ver una escritura; usa --initial 0 o --initial nil',
   }),
-  'check.nil-start': entry({
+  'check.starts-at-zero': entry<Texts<'path'>>({
+    en: ({ path }) => `${path}: registers start at 0, since a read returned 0 before any write of 0`,
+    es: ({ path }) =>
+      `${path}: los registros empiezan en 0, porque una lectura devolvió 0 antes de que se escribiera 0`,
+  }),
+  'check.nil-reads': entry({
     en: () =>
-      'these results assume that registers start at nil, since every read of 0 follows a write of 0; if they start at 0, pass --initial 0',
+      'reads that returned nil were ignored, as in Knossos; if nil means that the key was empty, pass --nil-read value; if it says nothing, pass --nil-read unknown',
     es: () =>
-      'estos resultados suponen que los registros empiezan en nil, porque toda lectura de 0 sigue a una escritura de 0; si empiezan en 0, usa --initial 0',
+      'se ignoraron las lecturas que devolvieron nil, como en Knossos; si nil significa que la clave estaba vacía, usa --nil-read value; si no dice nada, usa --nil-read unknown',
   }),
-  'check.zero-start': entry<Texts<'path' | 'condition'>>({
-    en: ({ path, condition }) =>
-      `${path}: ${condition} registers start at 0 instead of nil; pass --initial to set the initial value`,
-    es: ({ path, condition }) =>
-      `${path}: ${condition} los registros empiezan en 0 en lugar de nil; usa --initial para fijar el valor inicial`,
-  }),
-  'check.maybe-initial': entry<Texts<'value'>>({
-    en: ({ value }) =>
-      `a read returned ${value}, which was never written; if that is the initial value, pass --initial '${value}'`,
-    es: ({ value }) =>
-      `una lectura devolvió ${value}, que nunca se escribió; si es el valor inicial, usa --initial '${value}'`,
-  }),
-  'check.nil-ignored': entry({
-    en: () =>
-      'the check ignored reads that returned nil; if nil means that the key was empty, pass --nil-read value',
-    es: () =>
-      'se ignoraron las lecturas que devolvieron nil; si nil significa que la clave estaba vacía, usa --nil-read value',
-  }),
-  'check.nil-after-write': entry({
-    en: () =>
-      'some reads returned nil after a write, and the check ignored them; if nil means that the key was empty, the history is invalid. To check it that way, pass --nil-read value',
-    es: () =>
-      'algunas lecturas devolvieron nil después de una escritura y se ignoraron; si nil significa que la clave estaba vacía, el historial es inválido. Para comprobarlo así, usa --nil-read value',
+  'check.lifetime-column': entry<Texts<'name' | 'otherwise'>>({
+    en: ({ name, otherwise }) =>
+      `column '${name}' may mean that data expires; if it does, pass --nil-read unknown to ignore empty reads, or your own --spec; if nothing expires, pass ${otherwise}`,
+    es: ({ name, otherwise }) =>
+      `la columna '${name}' puede significar que los datos caducan; si es así, usa --nil-read unknown para ignorar las lecturas vacías, o tu propia --spec; si nada caduca, usa ${otherwise}`,
   }),
 };

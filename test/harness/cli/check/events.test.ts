@@ -21,7 +21,10 @@ describe('npm run check on third-party events', () => {
     const path = file('a.jsonl', merged.join(''));
     const row = await rowOf(path);
     assert.equal(row.valid, 'unknown');
-    assert.match((await check(path)).stdout, /invalid in file order but valid in time order/);
+    assert.match(
+      row.reasons.join(),
+      /--sort time\nas read, the history is invalid: .*\nread the other way, it is valid$/,
+    );
     assert.equal((await rowOf(path, '--sort', 'file')).valid, false);
     assert.match(row.warnings.join(), /a\.jsonl:5: timestamps go backwards here.*--sort time/);
     const sorted = await rowOf(path, '--sort', 'time');
@@ -187,7 +190,8 @@ describe('npm run check on third-party events', () => {
         stdout,
         /unknown: write is recorded as fail with error '.*' \(op 1\), but after such an error it may or may not .* as info/,
       );
-      assert.equal((await rowOf(file('a.jsonl', events(error, 2)))).valid, false, '2 was never written');
+      const garbage = await rowOf(file('a.jsonl', events(error, 2)), '--initial', 'null');
+      assert.equal(garbage.valid, false, '2 was never written');
     }
     for (const error of ['connection refused', '409 another value', 'not the leader'])
       assert.equal((await rowOf(file('a.jsonl', events(error, 1)))).valid, false, error);
@@ -306,8 +310,8 @@ describe('npm run check on third-party events', () => {
       assert.equal((await rowOf(path, '--initial', 'null')).valid, false);
     }
     // After a write, the initial value cannot explain the read.
-    for (const nothing of [-1, 0, ''])
+    for (const nothing of [-1, 0, '', 7])
       assert.equal((await rowOf(file('a.jsonl', events(nothing, nothing)))).valid, false);
-    assert.equal((await rowOf(file('a.jsonl', events(7, 5)))).valid, false);
+    assert.equal((await rowOf(file('a.jsonl', events(7, 5)))).valid, 'unknown');
   });
 });

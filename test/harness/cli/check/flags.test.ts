@@ -143,7 +143,7 @@ describe('npm run check on files with an unknown true/false column', () => {
     );
     await assert.rejects(check(path, ...meaning({ one: {} })), /has no column 'one'/);
     await assert.rejects(
-      check(path, ...meaning({ value: {} })),
+      check(path, ...meaning({ value: { false: 'refused' } })),
       /expected true or false in value, found "free"/,
     );
   });

@@ -27,7 +27,12 @@ describe('npm run check on foreign histories', () => {
         'a.edn',
         '[{:process 0, :type :invoke, :f :write, :value 1} {:process 0, :type :ok, :f :write, :value 1}]',
       ),
-      file('b.log', 'INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\t7\n'),
+      file(
+        'b.log',
+        [':invoke\t:write\t1', ':ok\t:write\t1', ':invoke\t:read\tnil', ':ok\t:read\t7']
+          .map((event) => `INFO  jepsen.util - 0\t${event}\n`)
+          .join(''),
+      ),
       file(
         'c.txt',
         '{:process 0, :type :invoke, :f :get, :key "a", :value nil}\n{:process 0, :type :ok, :f :get, :key "a", :value ""}\n',
@@ -82,11 +87,12 @@ describe('npm run check on foreign histories', () => {
     const zero = file('zero.edn', '[[0 :invoke :read nil] [0 :ok :read 0]]');
     const implied = await row(zero);
     assert.equal(implied.valid, true);
-    assert.match(implied.warnings.join(), /valid only if registers start at 0 instead of nil/);
+    assert.match(implied.warnings.join(), /registers start at 0, since a read/);
     assert.equal((await row(zero, '--initial', 'nil')).valid, false);
     assert.deepEqual((await row(zero, '--initial', '0')).warnings, []);
     const one = file('one.edn', '[[0 :invoke :read nil] [0 :ok :read 1]]');
-    assert.equal((await row(one)).valid, false);
+    assert.equal((await row(one)).valid, 'unknown');
+    assert.equal((await row(one, '--initial', 'nil')).valid, false);
     assert.equal((await row(one, '--initial', '1')).valid, true);
     // If both initial values give a violation, the one with fewer anomalies is used.
     const both = file(
@@ -98,7 +104,7 @@ describe('npm run check on foreign histories', () => {
     );
     const stale = await row(both);
     assert.equal(stale.valid, false);
-    assert.match(stale.warnings.join(), /results assume that registers start at 0/);
+    assert.match(stale.warnings.join(), /registers start at 0, since a read/);
     const { anomalies } = await row(both, '--initial', '0');
     assert.deepEqual(stale['anomalies'], anomalies);
     // In other formats nil is a real value, but registers may still start at 0.
@@ -115,10 +121,8 @@ describe('npm run check on foreign histories', () => {
       'nil.edn',
       '[[0 :invoke :write 1] [0 :ok :write 1] [0 :invoke :read nil] [0 :ok :read nil] [0 :invoke :read nil] [0 :ok :read 1]]',
     );
-    const open = await row(path);
-    assert.equal(open.valid, true);
-    assert.match(open.warnings.join(), /returned nil after a write.*--nil-read value/);
-    assert.deepEqual((await row(path, '--nil-read', 'unknown')).warnings, []);
+    assert.equal((await row(path)).valid, 'unknown');
+    assert.equal((await row(path, '--nil-read', 'unknown')).valid, true);
     assert.equal((await row(path, '--nil-read', 'value')).valid, false);
     const own = file(
       'a.jsonl',

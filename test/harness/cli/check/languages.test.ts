@@ -205,13 +205,12 @@ describe('check on the records of other languages', () => {
         { op: 'get', output: read, won: elsewhere },
       ].map((call, at) => ({ client: at, key: 'x', status: 'ok', ...times(at), ...call }));
     const refused = { mapping: { flags: { won: { false: 'refused' } } } } as const;
-    for (const history of [rows(1), rows(1, false), rows(3)])
+    for (const history of [rows(1), rows(1, false), rows(3), rows(3, false)])
       assert.match(rowOf(history).reasons.join(), /false in column 'won'/);
     assert.deepEqual(
       [rows(1), rows(1, false), rows(3)].map((history) => rowOf(history, refused).valid),
       [true, true, false],
     );
-    assert.equal(rowOf(rows(3, false)).valid, true);
   });
 
   it('reads a column beside a cas by the rows that succeeded, however it spells false', () => {
@@ -226,7 +225,7 @@ describe('check on the records of other languages', () => {
       ).valid;
     const lost = { expected: 8, value: 9, status: 'timeout' };
     assert.equal(validOf({ expected: 3, value: 4, status: 'ok' }, 4, 'f', 't', 'f', 'f'), 'unknown');
-    assert.equal(validOf(lost, 3, false, false, true, false), true);
+    assert.equal(validOf(lost, 3, false, false, true, false), 'unknown');
     assert.equal(validOf(lost, 1, 0, 0, 0, 0), false);
   });
 

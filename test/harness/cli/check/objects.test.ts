@@ -203,7 +203,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     const cached = (seen: string): Promise<unknown> =>
       verdict('client,op,key,value,ttl', ['1,set,x,1,5', `2,get,x,${seen},`]);
     assert.equal(await cached('1'), true);
-    assert.equal(await cached(''), false);
+    assert.equal(await cached(''), 'unknown');
     assert.match((await check(last())).stdout, /ignored columns: ttl/);
   });
 
@@ -302,11 +302,11 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       assert.deepEqual([await words(open, '1'), await words(open, '2')], [true, true], open);
   });
 
-  it('lists the ttl of a lock as ignored', async () => {
+  it('gives no verdict on two holders of a lock with a ttl', async () => {
     const rows = ['A,acquire,10,true', 'B,acquire,10,true'];
-    assert.equal(await verdict('client,op,ttl,output', rows), false);
+    assert.equal(await verdict('client,op,ttl,output', rows), 'unknown');
     assert.match((await check(last())).stdout, /ignored columns: ttl/);
-    assert.equal(await verdict('client,op,ttl,output', rows, '--spec', 'lock'), false);
+    assert.equal(await verdict('client,op,ttl,output', rows, '--mapping', '{"flags":{"ttl":{}}}'), false);
     assert.equal(await verdict('client,op,size,output', rows), false);
   });
 

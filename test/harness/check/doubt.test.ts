@@ -1,0 +1,90 @@
+/** A verdict stands only if every plausible reading of the file gives it. */
+import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { decide } from '../../../harness/check/ambiguity/decide.ts';
+import { checkFile } from '../../../harness/check/checkFile.ts';
+import type { CheckRow } from '../../../harness/check/evaluate.ts';
+import type { CheckFileOptions } from '../../../harness/check/options.ts';
+import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
+import { temporaryFolder } from '../../e2e/folder.ts';
+import { fileIn } from '../cli/check/inProcess.ts';
+
+describe('doubt about a file', () => {
+  const folder = temporaryFolder();
+  const rowOf = (name: string, lines: readonly string[], options?: CheckFileOptions): CheckRow =>
+    checkFile(fileIn(folder(), name, `${lines.join('\n')}\n`), options).row;
+  const write = (value: number): string => `[0 :invoke :write ${value}] [0 :ok :write ${value}]`;
+  const read = (value: number | 'nil'): string => `[1 :invoke :read nil] [1 :ok :read ${value}]`;
+  const nilAfterWrite = [write(1), read(1), read('nil')];
+
+  it('gives both results and the flags, if reads of nil decide the verdict', () => {
+    const { valid, reasons, warnings } = rowOf('a.edn', nilAfterWrite);
+    assert.deepEqual([valid, warnings], ['unknown', []]);
+    const [choice, asRead, otherwise] = reasons[0]!.split('\n');
+    assert.match(choice!, /--nil-read value.*--nil-read unknown/);
+    assert.equal(asRead, 'as read, the history is valid');
+    assert.match(otherwise!, /^read the other way, it is invalid: read by process 1 .* returned null/);
+  });
+
+  it('is silent if they change nothing', () => {
+    const passing = rowOf('a.edn', [read('nil'), write(1), read(1)]);
+    const failing = rowOf('a.edn', [write(1), write(2), read('nil'), read(1)]);
+    assert.deepEqual([passing.valid, passing.warnings], [true, []]);
+    assert.deepEqual([failing.valid, failing.warnings], [false, []]);
+  });
+
+  it("follows Knossos in a store whose results are Knossos's", () => {
+    mkdirSync(join(folder(), 'store'));
+    const inStore = (results: string): unknown => {
+      fileIn(folder(), 'store/results.edn', results);
+      return rowOf('store/history.edn', nilAfterWrite).valid;
+    };
+    assert.equal(inStore('{:valid? true}'), 'unknown');
+    assert.equal(inStore('{:linear {:valid? true, :configs (), :analyzer :linear}}'), true);
+  });
+
+  it('remains if the check of the other reading gives up', () => {
+    // With a repeated value, only a search can decide the history.
+    const lines = [write(1), write(1), '[2 :invoke :write nil]', read(1), read('nil')];
+    const { input, row } = checkFile(fileIn(folder(), 'a.edn', lines.join('\n')));
+    assert.equal(row.valid, true);
+    const budgets = [unlimited, nodeBudget(0)];
+    const { reasons } = decide(input, { strongest: 'never', startBudget: () => budgets.shift()! }).row;
+    assert.match(reasons.join(), /history is valid\nread the other way, it is undecided/);
+  });
+
+  it('lets a time to live excuse an empty read, and no other', () => {
+    const expiring = (ttl: string, last: string, options?: CheckFileOptions): unknown =>
+      rowOf(
+        'a.csv',
+        [
+          'op,value,ttl_ms,start,end',
+          'write,1,,1,2',
+          `write,2,${ttl},3,4`,
+          'read,2,,5,6',
+          `read,${last},,7,8`,
+        ],
+        options,
+      ).valid;
+    assert.deepEqual([expiring('1', ''), expiring('1', '1'), expiring('1', '2')], ['unknown', false, true]);
+    assert.deepEqual([expiring('', ''), expiring('-1', '')], [false, false]);
+    assert.equal(expiring('1', '', { nilRead: 'unknown' }), true);
+    assert.equal(expiring('1', '', { mapping: { flags: { ttl_ms: {} } } }), false);
+  });
+
+  it('lets each key start with a value of its own', () => {
+    const reads = (second: string): unknown =>
+      rowOf('a.csv', ['op,key,value,start,end', 'read,x,7,1,2', `read,${second},8,3,4`]).valid;
+    assert.deepEqual([reads('y'), reads('x')], ['unknown', false]);
+  });
+
+  it('gives no verdict if a line that may be an operation was skipped', () => {
+    const events = [':invoke :write 1', ':ok :write 1', ':invoke :read nil', ':ok :read 1'];
+    const log = events.map((event) => `INFO  jepsen.util - 0 ${event}`);
+    assert.equal(rowOf('a.log', [...log, 'INFO  jepsen.core - done']).valid, true);
+    const { valid, reasons } = rowOf('a.log', [...log, 'INFO  client - 1 :ok :read 2']);
+    assert.equal(valid, 'unknown');
+    assert.match(reasons.join(), /a line that resembles an operation.*correct or remove/);
+  });
+});
