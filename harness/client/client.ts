@@ -26,6 +26,7 @@ import { keyOf, toWire, withField, withoutField } from './profile.ts';
 import { quotationOf, type RefusalReader } from './refusals.ts';
 import { NodeChoice } from './nodeChoice.ts';
 import type { AssumedRefusal, Refusal } from '../contract/event.ts';
+import { printedMissing } from '../contract/operationError.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
@@ -248,7 +249,10 @@ export class Client {
     const { profile, refusals } = this.options;
     const outcome = attemptOutcome(profile, action, response, hasRoute);
     if (response.kind !== 'answer' || refusals === undefined) return { classified: outcome };
-    const denial = refusals.read({ action, response, outcome, hasRoute });
+    const attempt = { action, response, outcome, hasRoute };
+    const assumed = refusals.assumedAbsence(attempt);
+    if (assumed !== undefined) return { classified: outcome, refused: { assumed, error: printedMissing } };
+    const denial = refusals.read(attempt);
     if (denial === undefined) return { classified: outcome };
     const error = quotationOf(profile, action, response);
     const classified: AttemptOutcome =

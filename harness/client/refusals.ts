@@ -14,7 +14,7 @@ import type { ApiOperation, ApiProfile, DeclaredRefusals, ResponsePattern } from
 import { errorKind } from '../contract/errors.ts';
 import { refusals, type AssumedRefusal, type Refusal } from '../contract/event.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
-import { encodeError, returnedFalse } from '../contract/operationError.ts';
+import { encodeError, printedMissing, returnedFalse } from '../contract/operationError.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import { successStatuses, textOf, type AttemptOutcome } from './outcome.ts';
 import { callsUserCode } from './profile.ts';
@@ -92,6 +92,15 @@ export class RefusalReader {
     if (action.kind !== 'cas' || attempt.response.status !== 404) this.doubts.set(action.kind, null);
     if (this.isAboutState(action, refusal)) return found;
     return isFalse || declared || assumed ? { assumed } : undefined;
+  }
+
+  /** Many clients print the same for a missing key as for a node that cannot tell. So that is assumed, unless the manifest declares it. */
+  assumedAbsence(attempt: Attempt): AssumedRefusal | undefined {
+    const { action, response, outcome } = attempt;
+    const isMissing = action.kind === 'read' && outcome.kind === 'ok' && outcome.result === null;
+    if (!isMissing || !response.isPrinted || this.declaredFor(attempt)?.absent !== undefined)
+      return undefined;
+    return { refusal: 'absent', response: { body: { error: printedMissing } }, otherwise: 'fail' };
   }
 
   /** Names each kind of action that seems to have been refused, but of whose refusals none could be checked. */

@@ -31,6 +31,8 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
   private readonly errors = new Map<Node, string>();
   /** Runs once, before the connections are closed. */
   onClose: (() => void) | undefined;
+  /** Set once an operation has run the program's own client. */
+  runsOwnClient = false;
 
   constructor(definition: ClientDefinition<Connection, Node>, nodes: readonly Node[], timers = realTimers) {
     this.timers = timers;
@@ -147,7 +149,13 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     if (operation === undefined) throw new Error(`the client has no operation ${kind}`);
     const returned = await operation(connection, { kind, ...fieldsOf(body) }, node);
     try {
-      return { kind: 'answer', status: 200, body: { result: resultOfOperation(kind, returned) } };
+      const result = resultOfOperation(kind, returned);
+      return {
+        kind: 'answer',
+        status: 200,
+        body: { result },
+        ...(this.runsOwnClient && { isPrinted: true }),
+      };
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;
       this.errors.set(node, `${kind}: ${error.message}`);

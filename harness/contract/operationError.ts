@@ -60,6 +60,9 @@ export function returnedFalse(kind: string): string {
   return `${kind} returned false`;
 }
 
+/** Marks a read in which an adapter took the output of the program's own client for a missing key. */
+export const printedMissing = 'the client printed that the key is missing';
+
 /** The error of a built-in database's cas that did not find the `expected` value. Stored histories have this form. */
 export function notHeld(key: string, expected: Json): string {
   return `${key} does not hold ${JSON.stringify(expected)}`;

@@ -3,6 +3,7 @@ import type { JsonObject } from '../base/json.ts';
 import { declarationOf } from '../contract/apiProfile.ts';
 import type { Op, Process } from '../contract/event.ts';
 import { listOf, message, type Phrase } from '../contract/messages/index.ts';
+import { printedMissing } from '../contract/operationError.ts';
 import { History } from './columns/history.ts';
 
 /** Each operation ends as it would have with nothing assumed. Indices stay the same. O(events). */
@@ -26,9 +27,12 @@ export function assumptionOf(
   proof: readonly number[],
 ): { readonly what: Phrase; readonly statedBy: JsonObject; readonly advice?: Phrase } {
   const assumed = Array.from(history.events.assumed!.keys(), (index) => history.op(index));
-  const kinds = [...new Set(assumed.map(({ f }) => f))];
-  const ofKind = (kind: string): readonly Op[] => assumed.filter(({ f }) => f === kind);
+  // Workloads have several names for the action `read`.
+  const kindOf = ({ f, error }: Op): string => (error === printedMissing ? 'read' : f);
+  const kinds = [...new Set(assumed.map(kindOf))];
+  const ofKind = (kind: string): readonly Op[] => assumed.filter((op) => kindOf(op) === kind);
   const clauses = kinds.map((kind) => {
+    if (kind === 'read') return message('assumed-missing');
     const { error = '' } = ofKind(kind).findLast(({ index }) => proof.includes(index)) ?? ofKind(kind)[0]!;
     return message('assumed-refusal', { kind, response: error });
   });

@@ -134,7 +134,9 @@ export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alterna
     value: history.events.values.get(id),
     isEarly,
   }));
-  const mayBeInitial = removeOp === undefined && (!hasTransactions || mayStartWithData(input));
+  // In Jepsen's formats, which have no rows, a register starts at nil or 0.
+  const hasRows = recording.source.format.rows !== undefined;
+  const mayBeInitial = removeOp === undefined && (hasTransactions ? mayStartWithData(input) : hasRows);
   const tokens = unwritten
     .filter(({ value, isEarly }) => isNullToken(value) || (isEarly && mayBeInitial))
     .map(({ value }) => value)

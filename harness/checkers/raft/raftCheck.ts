@@ -16,6 +16,7 @@ import {
   numberingsOf,
   paperNumbering,
   renumbered,
+  withKnownStarts,
   withOwnIndexes,
   type Numbering,
   type Shown,
@@ -133,9 +134,10 @@ export class RaftCheck {
   private mildestOutcome(samples: readonly Shown[], isAtomic: boolean): Outcome {
     const brokenNs = ({ logs }: Outcome): number =>
       Math.min(...logs.findings().map(({ facts }) => facts.at(-1)!.timeNs));
+    const placed = withKnownStarts(samples);
     let mildest: Outcome | undefined;
     for (const numbering of this.isExact ? [paperNumbering] : numberingsOf(samples)) {
-      const outcome = this.outcomeUnder(samples, numbering, isAtomic);
+      const outcome = this.outcomeUnder(placed, numbering, isAtomic);
       if (mildest === undefined || brokenNs(outcome) > brokenNs(mildest)) mildest = outcome;
       if (brokenNs(mildest) === Infinity) break;
     }

@@ -134,7 +134,7 @@ function relay(caller: Socket): void {
     const text = tail + chunk.toString('latin1');
     if (mark !== undefined) tail = text.slice(Math.max(0, text.length - mark.length + 1));
     if (text.includes(mark ?? '')) {
-      const isCopy = text.length >= requestBytesMin && requests.includes(text);
+      const isCopy = text.length >= requestBytesMin && requests.some((earlier) => resembles(earlier, text));
       const goesOn = mark === undefined && carriesRequest && !isCopy;
       invocation.isRepeated ||= invocation.once === true && requests.length > 0 && !goesOn;
       carriesRequest = true;
@@ -145,6 +145,17 @@ function relay(caller: Socket): void {
     else if (!server.write(chunk)) caller.pause();
   });
   server.on('drain', () => caller.resume());
+}
+
+/**
+ * Whether a request may be an earlier one with another id or time: it has the same length, or shares half of its bytes at its two
+ * ends. A false match only leaves the outcome unknown.
+ */
+function resembles(earlier: string, text: string): boolean {
+  let [head, tail] = [0, 0];
+  while (head < text.length && earlier[head] === text[head]) head++;
+  while (head + tail < text.length && earlier.at(-1 - tail) === text.at(-1 - tail)) tail++;
+  return earlier.length === text.length || 2 * (head + tail) >= text.length;
 }
 
 /** Undefined if the caller is no client, or has ended already. */

@@ -130,13 +130,17 @@ async function connectAdapter(
   const { submission, cluster, entrances, folder } = settings;
   const { manifest } = submission;
   const grpc = await grpcServiceOf(settings);
+  const run = clientRunner(settings);
   const all = adapterNodes(
     cluster.nodes.map((node) => [cluster.place(node), resolve(workingCopyOf(manifest, folder, node))]),
     cluster.nodes.length - proxiesOf(manifest),
     grpc,
-    clientRunner(settings),
+    (...call) => {
+      client.runsOwnClient = true;
+      return run(...call);
+    },
   );
-  const client = adapterClient(adapter, all);
+  const client: AdapterClient = adapterClient(adapter, all);
   client.onClose = () => grpc?.client.close();
   return { client, nodes: all.filter(({ name }) => entrances.includes(name as NodeId)) };
 }

@@ -4,6 +4,9 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { simulate } from '../../../harness/campaign/simulate.ts';
 import { checkFile } from '../../../harness/check/checkFile.ts';
+import { operationsProfile } from '../../../harness/client/profiles/operations.ts';
+import { RefusalReader } from '../../../harness/client/refusals.ts';
+import { printedMissing } from '../../../harness/contract/operationError.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
@@ -44,6 +47,49 @@ describe('a history with an assumed refusal', () => {
   });
 
   it('is violated if that needs no assumption', () => assert.equal(rowOf(1, 7, 'info').valid, false));
+});
+
+describe("a missing key that a program's own client reports", () => {
+  const folder = temporaryFolder();
+  const declared = { absent: { body: { error: printedMissing } } };
+
+  function assumedOf(isPrinted: boolean, result: number | null, refusals?: typeof declared) {
+    const read = { method: 'POST', path: '/read', ...(refusals && { refusals }) } as const;
+    return new RefusalReader({ ...operationsProfile, operations: { read } }).assumedAbsence({
+      action: { kind: 'read', key: 'k' },
+      response: { kind: 'answer', status: 200, body: { result }, ...(isPrinted && { isPrinted }) },
+      outcome: { kind: 'ok', result },
+      hasRoute: true,
+    });
+  }
+
+  it('is assumed, unless the manifest declares it', () => {
+    assert.equal(assumedOf(true, null)?.otherwise, 'fail');
+    for (const stated of [assumedOf(false, null), assumedOf(true, 1), assumedOf(true, null, declared)])
+      assert.equal(stated, undefined);
+  });
+
+  it('does not convict, and the output has the line that declares it', () => {
+    const events = [
+      { process: 0, type: 'invoke', f: 'put', value: 1 },
+      { process: 0, type: 'ok', f: 'put', value: 1 },
+      { process: 0, type: 'invoke', f: 'get', value: null },
+      {
+        process: 0,
+        type: 'ok',
+        f: 'get',
+        value: null,
+        error: printedMissing,
+        assumed: assumedOf(true, null),
+      },
+    ];
+    const file = join(folder(), 'history.jsonl');
+    writeFileSync(file, events.map((event) => `${JSON.stringify({ ...event, key: 'k' })}\n`).join(''));
+    const { valid, gaps } = checkFile(file).row;
+    assert.equal(valid, 'unknown');
+    const line = `"api": ${JSON.stringify({ operations: { read: { refusals: declared } } })}`;
+    assert.deepEqual(gaps![0]!.toState, [{ place: '', line }]);
+  });
 });
 
 describe('a campaign on a server that refuses a cas which matches', () => {

@@ -301,6 +301,16 @@ describe('checking a run', () => {
     );
   });
 
+  it('does not excuse a lost write because the clients moved', () => {
+    const claim = { because: '', sessions: 'one-node', guarantees: ['ccv', 'no-lost-writes'] } as const;
+    const verdicts = { linearizable: bad, ccv: good, 'no-lost-writes': bad };
+    const { warnings, guarantee } = checkRun(
+      input(verdicts, { claim, config: { ...config, guarantee: 'linearizable' } }),
+    );
+    assert(guarantee.violated.includes('no-lost-writes'));
+    assert.doesNotMatch(warnings.join(), /does not break/);
+  });
+
   it('has a description for every checker that gave a verdict', () => {
     const entails = { linearizable: [checkerWith('tokens', good)] };
     const run = input({ linearizable: good, sequential: good }, { always: [checkerWith('written', good)] });

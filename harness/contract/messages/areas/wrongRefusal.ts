@@ -56,6 +56,11 @@ export const wrongRefusalMessages = {
     en: ({ kind, response }) => `"${response}" is always a refusal of ${kind}`,
     es: ({ kind, response }) => `"${response}" es siempre un rechazo de ${kind}`,
   }),
+  'assumed-missing': entry({
+    en: () => 'your client reports a key as missing only if it is, and never when a node could not answer',
+    es: () =>
+      'tu cliente solo informa de que falta una clave si de verdad falta, y nunca cuando un nodo no pudo responder',
+  }),
   'if-assumed': entry<Texts<'proof' | 'lines'>>({
     en: ({ proof, lines }) => `${proof}\nIf the assumption is right, that is a violation.\n${lines}`,
     es: ({ proof, lines }) => `${proof}\nSi la suposición es correcta, eso es una violación.\n${lines}`,

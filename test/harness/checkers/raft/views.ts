@@ -51,6 +51,7 @@ export const numberedStyles: Readonly<Record<string, Style>> = {
     commit: node.commit - 1,
     ...(node.compacted > 0 && { log: tail(node), logFrom: node.compacted }),
   }),
+  'no logFrom for an empty log': (node) => (tail(node).length > 0 ? snapshot(node) : { log: [] }),
   'logFrom 0 before a snapshot': (node) => (node.compacted > 0 ? snapshot(node) : { logFrom: 0 }),
   'a placeholder before each log': (node) => ({ log: [0, ...tail(node)], logFrom: node.compacted }),
   'a placeholder at index 1': (node) => ({

@@ -27,12 +27,7 @@ describe('npm run check on foreign histories', () => {
         'a.edn',
         '[{:process 0, :type :invoke, :f :write, :value 1} {:process 0, :type :ok, :f :write, :value 1}]',
       ),
-      file(
-        'b.log',
-        [':invoke\t:write\t1', ':ok\t:write\t1', ':invoke\t:read\tnil', ':ok\t:read\t7']
-          .map((event) => `INFO  jepsen.util - 0\t${event}\n`)
-          .join(''),
-      ),
+      file('b.log', 'INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\t7\n'),
       file(
         'c.txt',
         '{:process 0, :type :invoke, :f :get, :key "a", :value nil}\n{:process 0, :type :ok, :f :get, :key "a", :value ""}\n',
@@ -91,8 +86,7 @@ describe('npm run check on foreign histories', () => {
     assert.equal((await row(zero, '--initial', 'nil')).valid, false);
     assert.deepEqual((await row(zero, '--initial', '0')).warnings, []);
     const one = file('one.edn', '[[0 :invoke :read nil] [0 :ok :read 1]]');
-    assert.equal((await row(one)).valid, 'unknown');
-    assert.equal((await row(one, '--initial', 'nil')).valid, false);
+    assert.equal((await row(one)).valid, false);
     assert.equal((await row(one, '--initial', '1')).valid, true);
     // If both initial values give a violation, the one with fewer anomalies is used.
     const both = file(

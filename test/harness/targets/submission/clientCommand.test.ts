@@ -95,6 +95,16 @@ describe("a program's own client", function () {
     assert.deepEqual(lines, ['HELLO\n', 'SET pear 1\n']);
   });
 
+  it('cannot send it again with a new id either', async () => {
+    for (const id of ['id=8', 'id=10']) {
+      const lines: string[] = [];
+      const port = await nodeThat((socket, line) => socket.write(`${lines.push(line)}\n`));
+      const command = converse('HELLO you', 'SET id=9 pear 1', `SET ${id} pear 1`);
+      await assert.rejects(run(port, command, { once: true }), /repeat/);
+      assert.deepEqual(lines, ['HELLO you\n', 'SET id=9 pear 1\n']);
+    }
+  });
+
   it('is not believed if only its greeting got a response, but needs none to its farewell', async () => {
     const port = await nodeThat((socket, line) => (line === 'HELLO\n' ? socket.write('HI\n') : socket.end()));
     await assert.rejects(run(port, `${converse('HELLO', 'GET pear')} echo not found`), /did not respond/);
