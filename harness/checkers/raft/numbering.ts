@@ -3,7 +3,6 @@
  * number's value before the first entry tells which.
  */
 import type { NodeId } from '../../base/ids.ts';
-import { compactionSigns } from './compaction.ts';
 import type { Sample } from './facts.ts';
 
 /** A sample in the program's own numbers. Its `terms` start at 1, and omit a placeholder. */
@@ -44,21 +43,16 @@ export function withOwnIndexes(samples: readonly Shown[]): readonly Shown[] {
 }
 
 /**
- * A program that gives `logFrom` may leave it out before its first snapshot, but also where a log has no first entry. So a log
- * without it starts at 1 only if it has entries, its node has not given the field yet, and it shows no sign of a snapshot.
- * The others are left out.
+ * A program that gives `logFrom` may leave it out before its first snapshot, but also where a log has no first entry, or in some
+ * roles. So the logs without it are left out if they are empty, or if the node's last such log ends well before its commit index.
  */
 export function withKnownStarts(samples: readonly Shown[]): readonly Shown[] {
   if (samples.every(({ from }) => from === undefined)) return samples;
-  const whole = new Set<Shown>();
-  for (const node of new Set(samples.map((sample) => sample.node))) {
-    const own = samples.filter((sample) => sample.node === node && sample.terms !== undefined);
-    const numberedAt = own.findIndex(({ from }) => from !== undefined);
-    const early = own
-      .slice(0, numberedAt === -1 ? undefined : numberedAt)
-      .filter(({ terms }) => terms!.last > 0);
-    if (!compactionSigns(early).hasAny) for (const sample of early) whole.add(sample);
-  }
+  const unnumbered = samples.filter(({ from, terms }) => from === undefined && (terms?.last ?? 0) > 0);
+  const lastOf = new Map(unnumbered.map((sample) => [sample.node, sample]));
+  // A commit index may name the next entry.
+  const isShort = ({ terms, commit = 0 }: Shown): boolean => terms!.last + 1 < commit;
+  const whole = new Set(unnumbered.filter(({ node }) => !isShort(lastOf.get(node)!)));
   return samples.map((sample) =>
     sample.from !== undefined || whole.has(sample) ? sample : { ...sample, terms: undefined },
   );

@@ -386,7 +386,7 @@ describe('the limits of what samples prove', () => {
       'at index 2',
     ],
     'the loss of the only entry after a snapshot': [
-      [leader(1, 2, after(5, 0, 2)), leader(1, 2, logOf(0)), ...later],
+      [leader(1, 2, after(5, 0, 2)), leader(1, 2, after(5, 0)), ...later],
       'at index 5',
     ],
     'the loss of entries that were never shown': [
