@@ -17,7 +17,7 @@
  * - `link`: the submission links into another;
  * - `path`: the rubric names the path `name`, which the nodes cannot reach;
  * - `function`: the teacher's function `name` threw something other than a failed assertion, or did not end;
- * - `crash`: a node crashed in a generated run, and no item promises responses or the simulator may be the cause;
+ * - `crash`: a node crashed in a generated run, which left a promise unchecked, or the simulator may be the cause;
  * - `assumed`: a violation rests on an assumption that neither the manifest nor the rubric states;
  * - `unserved`: the program did not serve a request that the directed test `name` needs, but does not demand.
  */

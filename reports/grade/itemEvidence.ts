@@ -35,13 +35,6 @@ function isUnfinishedSearch({ name, outcome }: GradedTrial): boolean {
   return name === searchName && outcome === 'undecided';
 }
 
-/** Whether the item has kept points that a complete search might have taken. */
-export function wasSearchCutShort({ points, trials }: ItemGrade): boolean {
-  return (
-    points > 0 && trials.some((trial) => isUnfinishedSearch(trial) && trial.whyNotSimulated !== undefined)
-  );
-}
-
 type StoredPart = NonNullable<GradedTrial['advice']>[string][number];
 
 /** The row that says what to change or check; without one, the last row of steps. */

@@ -80,18 +80,13 @@ export function isChargeable(promise: PricedPromise, grades: Grades): boolean {
 }
 
 /**
- * Why a node's crash in a search is left to the teacher: it broke no promise, or the simulator may have caused it. That is
+ * Why a node's crash in a search is left to the teacher: the simulator may have caused it. That is
  * possible at one of its limits, and if the program passed some test only on real processes.
  */
-export function doubtAboutCrash(
-  { crashOutput, brokenPromise, isAtLimit }: GradedTrial,
-  grades: Grades,
-): Doubt | undefined {
+export function doubtAboutCrash({ crashOutput, isAtLimit }: GradedTrial, grades: Grades): Doubt | undefined {
   if (crashOutput === undefined) return undefined;
   const cause = { kind: 'crash' } as const;
   if (isAtLimit) return { why: inEveryLanguage(message('promise.node-at-limit')), cause };
-  if (brokenPromise === undefined)
-    return { why: inEveryLanguage(message('promise.unpromised-crash')), cause };
   const real = [...grades.values()]
     .flatMap(({ trials }) => trials)
     .some(({ outcome, whyNotSimulated }) => outcome === 'held' && whyNotSimulated !== undefined);

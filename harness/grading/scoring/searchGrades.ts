@@ -1,7 +1,7 @@
 /**
  * Puts the results of a program's finished searches into its grades. The broken promise with the highest price costs its item that
  * price (prices.ts). If a node's crash might cost more, but is in doubt, the item at stake is withheld. So is each item with a
- * promise that might cost more, and whose search could not be completed. All others keep their points.
+ * promise that might cost more, and whose search could not be completed, as after a crash. All others keep their points.
  */
 import type { Doubt, GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import { searchName } from '../../contract/statement.ts';
@@ -21,9 +21,9 @@ import {
 export function afterSearches(grades: Grades, promises: readonly PricedPromise[], { rubric }: Paper): Grades {
   const costly = promises.filter(({ price }) => price > 0);
   const charged = highestPriced(costly.filter((each) => isChargeable(each, grades)));
-  const hasDoubtfulCrash = (each: PricedPromise): boolean =>
-    isBroken(each) ? !isChargeable(each, grades) : hasUnpromisedCrash(each, promises, grades);
-  const crashed = highestPriced(costly.filter((each) => costsMore(each, charged) && hasDoubtfulCrash(each)));
+  const crashed = highestPriced(
+    costly.filter((each) => costsMore(each, charged) && isBroken(each) && !isChargeable(each, grades)),
+  );
 
   const searched = new Map<RubricItem, ItemGrade>();
   for (const [item, before] of grades) {
@@ -35,7 +35,7 @@ export function afterSearches(grades: Grades, promises: readonly PricedPromise[]
         ? withEvidence(before, own)
         : withLoss(item, before, deciding, own, doubtAbout(deciding, grades, rubric));
     const unchecked = own.find(
-      (each) => each.price > 0 && costsMore(each, charged) && isUnchecked(each),
+      (each) => each.price > 0 && costsMore(each, charged) && each.trial?.outcome === 'undecided',
     )?.trial;
     searched.set(
       item,
@@ -43,13 +43,6 @@ export function afterSearches(grades: Grades, promises: readonly PricedPromise[]
     );
   }
   return searched;
-}
-
-/** Whether the promise's search ended without a result. One that goes on after a node's crash has found that crash. */
-function isUnchecked({ trial }: PricedPromise): boolean {
-  return (
-    trial?.outcome === 'undecided' && (trial.crashOutput === undefined || trial.cause?.kind === 'search')
-  );
 }
 
 /** A reason not to charge the promise, from its search or from any other failure of the program. */
@@ -109,21 +102,4 @@ function withEvidence(grade: ItemGrade, promises: readonly PricedPromise[]): Ite
 function searchCutShort(promises: readonly PricedPromise[]): readonly GradedTrial[] {
   const unbroken = promises.filter((each) => !isBroken(each)).flatMap(({ trial }) => trial ?? []);
   return unbroken.filter(({ outcome }) => outcome !== 'held').slice(0, 1);
-}
-
-/**
- * Whether a node crashed in the search of this promise, and no item answers for that. Crashes break the rule `answered`. If the
- * search left out some item's `answered`, that item answers: it is lost already, costs less than a promise that broke, or has a
- * search of its own.
- */
-function hasUnpromisedCrash(
-  { trial }: PricedPromise,
-  promises: readonly PricedPromise[],
-  grades: Grades,
-): boolean {
-  if (trial?.crashOutput === undefined || trial.brokenPromise !== undefined) return false;
-  const checked = promises.filter((each) => each.rule === 'answered' && each.trial === trial);
-  return [...grades.keys()]
-    .filter((item) => item.promises?.some(({ rule }) => rule === 'answered'))
-    .every(({ id }) => checked.some(({ item }) => item === id));
 }

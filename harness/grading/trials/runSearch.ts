@@ -32,7 +32,11 @@ async function searchSimulated(trial: PlannedTrial, context: ItemContext): Searc
     if (result.outcome === 'held') return withOverlappingClients(result, trial, context);
     if (result.brokenPromise !== undefined || isVoid(result)) return result;
     if (result.crashOutput !== undefined)
-      return withCoded({ ...result, whyNotSimulated: cutShort(message('promise.node-crashed')) });
+      return withCoded({
+        ...result,
+        cause: { kind: 'crash' } satisfies Cause,
+        whyNotSimulated: cutShort(message('promise.node-crashed')),
+      });
   }
   const why = 'whyNot' in result ? result.whyNot : whyOf(result);
   const unfinished = unfinishedSearch(why, { ...result, runtime: 'sim' });

@@ -243,11 +243,6 @@ export const promiseMessages = {
     en: () => 'a node crashed or hung in a generated run',
     es: () => 'un nodo se cayó o se colgó en una ejecución generada',
   }),
-  'promise.unpromised-crash': entry({
-    en: () => 'a node crashed or hung in a generated run, and no item promises that it responds there',
-    es: () =>
-      'un nodo se cayó o se colgó en una ejecución generada, y ningún criterio promete que responda en ella',
-  }),
   'promise.doubtful-crash': entry({
     en: () =>
       'a node crashed or hung in a generated run. The simulator may be the cause, since another test passed only on real processes',

@@ -106,20 +106,6 @@ describe("the teacher's decisions", () => {
     assert.doesNotMatch(read('index.html'), /<td class="open"/);
   });
 
-  it('end the warning about a search that was cut short', () => {
-    const search = {
-      name: searchName,
-      outcome: 'undecided',
-      whyNotSimulated: 'x',
-      seconds: 1,
-      repeat: '',
-    } as const;
-    const cy = submissionGrade('cy', [itemGrade('reads', 10, { trials: [search] })]);
-    assert.match(summary(write([cy], [])), /cut short/);
-    for (const subject of ['reads', 'total'])
-      assert.doesNotMatch(summary(write([cy], [`cy,${subject},10,Read it`])), /cut short/);
-  });
-
   it('replace the points that a blocked item kept, without calling it a mistake', () => {
     const blocked = itemGrade('writes', 4, { status: 'blocked', blockedBy: 'reads' });
     const book = write([submissionGrade('cy', [bo.items[0]!, blocked])], ['cy,writes,6,Read it']);

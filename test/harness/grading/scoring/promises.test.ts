@@ -11,9 +11,7 @@ import { searchEnd, type SearchFinding } from '../../../../harness/grading/simul
 import { estimatedSeconds } from '../../../../harness/grading/trials/estimate.ts';
 import { searchTrialOf } from '../../../../harness/grading/trials/searchTrial.ts';
 import { evidenceLine } from '../../../../reports/grade/itemEvidence.ts';
-import { accountOf } from '../../../../reports/grade/reconciliation.ts';
 import { gradeWords } from '../../../../reports/grade/words.ts';
-import { submissionGrade } from '../exports/grades.ts';
 import { gradesFrom, neededRecords, paperOf, searchResult, statusesOf } from './marked.ts';
 
 function item(id: string, fields: Partial<RubricItem> = {}): RubricItem {
@@ -103,30 +101,35 @@ describe('marking with a search', () => {
       '8 0 ?',
     ],
     [
-      'charges a crash to the item that promises responses',
+      'charges a crash to the item that promises responses, and withholds those that it left unchecked',
       { broken: ['small/answered'], facts: crash },
-      '0 20 28',
+      '0 ? ?',
     ],
     [
       "withholds the item of a node that only reached the simulator's limit",
       { broken: ['small/answered'], facts: { ...crash, isAtLimit: true } },
-      '? 20 28',
+      '? ? ?',
     ],
     [
       'withholds every item if a compiled program reached that limit, which ends the search',
       { facts: { ...cutShort, crashOutput: '', isAtLimit: true, cause: { kind: 'search' } } },
       '? ? ?',
     ],
-    ['charges no crash if that item is lost', { tests: { small: fails }, facts: crash }, '0 20 28'],
+    ['withholds them too if that item is lost', { tests: { small: fails }, facts: crash }, '0 ? ?'],
     [
-      'withholds the most costly item if no item promises them',
+      'withholds nothing for a crash that costs more than any other promise could',
+      { items: [{ ...small, points: 40 }, medium, large], broken: ['small/answered'], facts: crash },
+      '0 20 28',
+    ],
+    [
+      'withholds every item after a crash that breaks no promise',
       { items: [medium, large], facts: crash },
-      '20 ?',
+      '? ?',
     ],
     [
       'withholds a crash if a test passed only on real processes',
       { tests: { large: { whyNotSimulated: 'n1 crashed' } }, broken: ['small/answered'], facts: crash },
-      '? 20 28',
+      '? ? ?',
     ],
   ];
   for (const [title, given, expected] of rows)
@@ -199,24 +202,6 @@ describe('marking with a search', () => {
     );
     assert.match(lines[0]!, /^Real processes: write-and-read\. The search of its promises was not completed/);
     assert.match(lines[2]!, /^Simulated: search\./);
-  });
-
-  it('tells the teacher whose search was cut short by a crash', () => {
-    const submissions = [
-      submissionGrade('ana', graded({ broken: ['small/answered'], facts: crash }).grades),
-      submissionGrade('ben', graded({ broken }).grades),
-    ];
-    const { lists } = accountOf(
-      {
-        version: 1,
-        release: '1',
-        sandbox: 'none',
-        submissions,
-        reconciliation: { leftOver: [], submissions: submissions.length, ungraded: [], dropped: [] },
-      },
-      'en',
-    );
-    assert.deepEqual(lists.find(({ label }) => label.includes('cut short'))?.names, ['ana']);
   });
 });
 
