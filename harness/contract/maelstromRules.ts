@@ -4,7 +4,12 @@
 export const maelstromQuietMs = 10_000;
 
 /** The kinds of failure for which Maelstrom rejects a run that keeps its guarantee. */
-export const maelstromRuleKinds = ['malformed-message', 'failed-echo', 'stale-final-read'] as const;
+export const maelstromRuleKinds = [
+  'malformed-message',
+  'failed-echo',
+  'stale-final-read',
+  'wrong-poll',
+] as const;
 export type MaelstromRuleKind = (typeof maelstromRuleKinds)[number];
 
 export function isMaelstromRule(kind: string): kind is MaelstromRuleKind {

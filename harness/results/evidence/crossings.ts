@@ -1,6 +1,7 @@
 /**
  * The evidence that partitions separated the nodes. A value has *crossed* a cut if clients first gave it to one side, and a node
  * that this side could not reach returned it before the healing. It went some way that no fault touches, such as a shared file.
+ * An increment has crossed if a counter's value there is more than all the other increments add up to.
  *
  * Whatever a client may have carried is left out. A request takes its own values to every node that it may have tried. If nodes give
  * out session tokens or causal contexts, it may also hold anything that its client's earlier responses held.
@@ -13,7 +14,8 @@ import type { Results, Sighting } from '../../contract/results.ts';
 import { faultsOf } from '../../faults/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
-import { noEvent } from '../../history/columns/operations.ts';
+import { failOutcome, noEvent } from '../../history/columns/operations.ts';
+import { counter } from '../../specs/counter.ts';
 import { append, kv } from '../../specs/kv.ts';
 import { log } from '../../specs/log.ts';
 import { pageOf } from '../../specs/offsets.ts';
@@ -35,7 +37,7 @@ export interface Crossing {
   readonly to: string;
 }
 
-/** The data types whose reads return what was written. A sum or a balance may equal an argument by chance. */
+/** The data types whose reads return what was written. A balance may equal an argument by chance. */
 const copyingSpecs: readonly SequentialSpec[] = [
   register,
   casRegister,
@@ -58,13 +60,15 @@ export function separationSightings(scene: RunScene): readonly Sighting[] {
     cutPeriods(scene.history, description.roster.all, observed?.healingLagNs),
   );
   if (crossing === undefined) return seenUnless(undefined);
-  const text = message('value-crossed', { ...crossing, value: JSON.stringify(crossing.value) });
+  const code = scene.spec === counter ? 'sum-crossed' : 'value-crossed';
+  const text = message(code, { ...crossing, value: JSON.stringify(crossing.value) });
   return seenUnless(withCoded({ code: 'no-fault', text, faults: ['partition'] }));
 }
 
 /** Such a run also discredits the partitions of the runs beside it, so a pass of many cannot do without it. */
 export function hasCrossing({ gaps }: Pick<Results, 'gaps'>): boolean {
-  return gaps.some((gap) => messagesIn(phraseOf(gap, gap.text)).some(({ code }) => code === 'value-crossed'));
+  const said = gaps.flatMap((gap) => messagesIn(phraseOf(gap, gap.text)));
+  return said.some(({ code }) => code === 'value-crossed' || code === 'sum-crossed');
 }
 
 /** Whether something that the history does not show may rightly take values from one side to the other. */
@@ -83,7 +87,7 @@ function hasOtherCarriers({ run: { config, description, workload }, events }: Ru
 /** O(nodes² · events + nodes · the size of the values). */
 export function crossingIn(scene: RunScene, periods: readonly Period[]): Crossing | undefined {
   const { spec, run } = scene;
-  if (spec === undefined || !copyingSpecs.includes(spec)) return undefined;
+  if (spec === undefined || (spec !== counter && !copyingSpecs.includes(spec))) return undefined;
   const hasContexts = run.observed?.lacksContexts !== true;
   let steps: readonly (Step | undefined)[] | undefined;
   for (const period of periods) {
@@ -109,6 +113,8 @@ interface Step {
   readonly process: number;
   readonly nodes: readonly string[];
   readonly items: Item[];
+  /** For a read of a counter: by how much its value falls short of all increments so far. */
+  sum?: Pick<Item, 'key' | 'value'> & { readonly lacking: number };
 }
 
 /** The first value that left `side`, from which no link leads to the other nodes. */
@@ -128,7 +134,7 @@ function crossingFrom(
   for (let index = first; index < end; index++) {
     const step = steps[index];
     if (step === undefined) continue;
-    const { isRequest, process, nodes, items } = step;
+    const { isRequest, process, nodes, items, sum } = step;
     const outside = nodes.filter((node) => !side.includes(node));
     if (isRequest) {
       for (const node of outside.flatMap(reachOf)) inform(node, informed(process));
@@ -143,6 +149,12 @@ function crossingFrom(
     if (to === undefined) continue;
     const item = items.find((one) => confined.has(one) && informed(to) < one.firstIndex);
     if (item !== undefined) return { key: item.key, value: item.value, from: confined.get(item)!, to };
+    if (sum === undefined) continue;
+    const unheard = [...confined.keys()].filter(
+      (one) => one.key === sum.key && informed(to) < one.firstIndex,
+    );
+    if (sum.lacking >= 0 && totalOf(unheard) > sum.lacking)
+      return { key: sum.key, value: sum.value, from: confined.get(unheard[0]!)!, to };
   }
   return undefined;
 }
@@ -160,6 +172,10 @@ function stepsOf(scene: RunScene, periods: readonly Period[]): readonly (Step | 
     const step = (steps[index] ??= { isRequest, process: process[row]!, nodes, items: [] });
     for (const item of items) step.items.push(item);
   };
+  if (spec === counter) {
+    addSums(history, steps, (index, row, items) => isInPeriod[index] === 1 && add(index, row, items));
+    return steps;
+  }
   const known = new Map<string, Map<Json, Item>>();
   const responses: Access[] = [];
   for (const access of accessesIn(history, spec)) {
@@ -179,6 +195,33 @@ function stepsOf(scene: RunScene, periods: readonly Period[]): readonly (Step | 
   }
   return steps;
 }
+
+/** Each increment is an item of its own. Decrements are left out, since a node need not have heard of any. */
+function addSums(
+  history: History,
+  steps: readonly (Step | undefined)[],
+  add: (index: number, row: number, items: readonly Item[]) => unknown,
+): void {
+  const { start, completion, outcome } = history.operations;
+  const atEvent = new Map<number, Access>();
+  for (const access of accessesIn(history, counter))
+    atEvent.set(start[access.row]!, access).set(completion[access.row]!, access);
+  const totals = new Map<string, number>();
+  for (let index = 0; index < history.length; index++) {
+    if (!atEvent.has(index)) continue;
+    const { row, key, role, outcome: ended, argument, result } = atEvent.get(index)!;
+    const total = totals.get(key) ?? 0;
+    const isIncrement = index === start[row] && Number(argument) > 0 && outcome[row] !== failOutcome;
+    if (isIncrement) totals.set(key, total + Number(argument));
+    add(index, row, isIncrement ? [{ key, value: argument, firstIndex: index }] : []);
+    const step = steps[index];
+    if (step?.isRequest === false && role === 'read' && ended === 'ok')
+      step.sum = { key, value: result, lacking: total - Number(result) };
+  }
+}
+
+const totalOf = (increments: readonly Item[]): number =>
+  increments.reduce((sum, { value }) => sum + Number(value), 0);
 
 /** A history has only the first and the last. Between those, a node that redirected an update did not take it, but a retry may have. */
 function triedNodes({ history, run }: RunScene, row: number): readonly string[] {

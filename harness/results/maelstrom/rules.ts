@@ -1,6 +1,7 @@
 /**
  * Maelstrom demands some things that no guarantee does: well-formed messages, a response to every echo, and fresh final
- * reads. Under `--challenge` a run that breaks such a rule fails, and otherwise it gets a warning. Pure.
+ * reads. Under `--challenge` a run that breaks such a rule fails, and otherwise it gets a warning. A wrong page of a log
+ * that the history does not hold always fails. Pure.
  */
 import type { RunConfig } from '../../contract/config.ts';
 import { nsPerMs, type Op } from '../../contract/event.ts';
@@ -29,11 +30,14 @@ export function withMaelstromRules(checked: Results, config: RunConfig, recorded
   if (results.valid === false) return withUntried(results);
   const warned = withWarnings(results, config.workload === 'kafka' ? unshownCommitWarnings(history) : []);
   const echo = failedEcho(config, recorded);
-  if (config.maelstrom.challenge === undefined)
+  // A disturbance may have cost a node its logs.
+  const wrongPoll =
+    disturbances === undefined ? failureFrom(recorded, 'wrong-poll', ['maelstrom.wrong-poll']) : undefined;
+  if (config.maelstrom.challenge === undefined && wrongPoll === undefined)
     return withWarnings(warned, echo === undefined ? [] : [phraseOf(echo, echo.explanation)]);
   // A disturbance may have taken the nodes' time to converge.
   const stale = disturbances === undefined ? staleFinalRead(finalReads) : undefined;
-  const failure = malformed ?? echo ?? stale;
+  const failure = wrongPoll ?? malformed ?? echo ?? stale;
   if (failure === undefined) return warned;
   const warnings = warned.warnings.filter((warning) => warning !== failure.explanation);
   return withUntried(withFailure(withCoded({ ...warned, warnings }), failure));
@@ -58,19 +62,21 @@ function failureOf(
   return withCoded({ kind, node, timeNs, explanation });
 }
 
-/** Messages are counted over the whole run, so the failure is dated at its end. */
-function malformedMessage(
-  config: RunConfig,
+function malformedMessage(config: RunConfig, recorded: Recorded): InternalFailure | undefined {
+  const discards = alwaysAvailable.has(config.workload) ? ['maelstrom.discards'] : [];
+  return failureFrom(recorded, 'malformed-message', ['maelstrom.rejects', ...discards]);
+}
+
+/** From the first warning with one of these codes. It is about the whole run, so the failure is dated at its end. */
+function failureFrom(
   { history, warnings = [] }: Recorded,
+  kind: MaelstromRuleKind,
+  codes: readonly string[],
 ): InternalFailure | undefined {
-  const fatalCodes = [
-    'maelstrom.rejects',
-    ...(alwaysAvailable.has(config.workload) ? ['maelstrom.discards'] : []),
-  ];
   for (const warning of warnings) {
-    if (typeof warning === 'string' || !fatalCodes.includes(warning.code)) continue;
+    if (typeof warning === 'string' || !codes.includes(warning.code)) continue;
     const place = { node: warning.args['node'] as string, timeNs: history.at(-1)?.timeNs ?? 0 };
-    return failureOf('malformed-message', place, warning);
+    return failureOf(kind, place, warning);
   }
   return undefined;
 }

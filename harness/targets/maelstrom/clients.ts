@@ -11,6 +11,7 @@ import type { WireOutcome } from '../../contract/runtime.ts';
 import type { ClientResponse, ClientRequest } from '../../runtime/switchboard/message.ts';
 import type { Dialect, MessageTemplate } from './dialects.ts';
 import { LogConsumers } from './logConsumers.ts';
+import { OtherPages } from './otherPages.ts';
 import { ResponseCheck } from './responseCheck.ts';
 
 export interface Call {
@@ -32,6 +33,7 @@ interface Pool {
 
 export class MaelstromClients {
   readonly responses = new ResponseCheck();
+  readonly otherPages = new OtherPages();
   private readonly dialect: Dialect;
   private readonly clientsPerNode: number;
   private readonly pools = new Map<NodeId, Pool>();
@@ -58,6 +60,7 @@ export class MaelstromClients {
     const pool = template.isFromNewClient === true ? undefined : this.poolOf(node);
     const client = pool === undefined ? this.newClient() : this.acquire(pool);
     const request = requestOf(client, node, this.consumers.withOtherLogs(node, fields));
+    this.otherPages.onRequest(fields);
     return {
       request,
       finish: (reply) => {
@@ -67,6 +70,7 @@ export class MaelstromClients {
         this.responses.inspect(request, reply, template);
         const { body: response } = reply;
         this.consumers.learn(node, fields, response);
+        this.otherPages.onResponse(node, fields, request.body, response);
         if (response['type'] === 'error') return errorOutcome(response, this.dialect);
         return resultIn(response, template, action);
       },

@@ -1,7 +1,7 @@
 /**
  * Maelstrom's consumers poll several logs at once, whereas each operation of Ordeal's `kafka` workload uses one log.
  * To match Maelstrom, requests also include the logs most recently polled on the same node. Only the operation's own
- * log is recorded in the history. Pure.
+ * log is recorded in the history, and otherPages.ts checks the rest. Pure.
  */
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';

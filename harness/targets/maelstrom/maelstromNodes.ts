@@ -80,7 +80,7 @@ export class MaelstromNodes implements Wiring, NodeClient {
         ? message('bad-messages', { what, count, first })
         : message('maelstrom.rejects', { node, what, count, first });
     });
-    return [...ofLines, ...this.clients.responses.warnings];
+    return [...ofLines, ...this.clients.responses.warnings, ...this.clients.otherPages.warnings];
   }
 
   /** Sends `init`, then `topology` if the workload uses it. Returns whether the node responded to both. */

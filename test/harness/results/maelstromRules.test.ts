@@ -203,6 +203,19 @@ describe("the errors 20 and 22 of Maelstrom's lin-kv", () => {
   });
 });
 
+describe('a wrong page of a log that the history does not hold', () => {
+  it('fails the run, also without a challenge', async () => {
+    const history = historyOf('k0', [
+      { f: 'send', input: 10, output: 0 },
+      { f: 'poll', input: 0, output: [[0, 10]] },
+    ]);
+    const page = { node: 'n0', log: '1', from: '0', returned: '[[1,5]]', known: '[[0,4],[1,5]]' };
+    const warnings = [message('maelstrom.wrong-poll', page)];
+    const results = await judged({ workload: 'kafka', nodes: 1 }, history, { warnings });
+    assert.deepEqual([results.valid, kindOf(results), results.warnings.length], [false, 'wrong-poll', 0]);
+  });
+});
+
 describe('the committed offsets of a Maelstrom log', () => {
   const offsets = [0, 1, 2, 3, 4, 5, 6];
   const log = (listed: (offset: number) => Json): Promise<Results> => {

@@ -313,6 +313,12 @@ export const gapMessages = {
     es: ({ faults, from, to }) =>
       `los fallos de red (${faults}) no cuentan: ${from} se conectó con ${to} en una dirección a la que no afectan. Usa solo las direcciones de otros nodos que Ordeal da a cada uno, o ejecuta con --network netns`,
   }),
+  'sum-crossed': entry<Texts<'key' | 'value' | 'from' | 'to'>>({
+    en: ({ value, from, to }) =>
+      `the partitions tested nothing: while ${from} was cut off from ${to}, ${to} returned the sum ${value}, which includes increments that only the side of ${from} was given. The nodes probably share a file, a Unix socket or a database. Let them exchange data only through the addresses that Ordeal gives them, or choose other faults`,
+    es: ({ value, from, to }) =>
+      `las particiones no probaron nada: mientras ${from} estaba aislado de ${to}, ${to} devolvió la suma ${value}, que incluye incrementos que solo recibió el lado de ${from}. Probablemente los nodos comparten un archivo, un socket Unix o una base de datos. Haz que intercambien datos solo mediante las direcciones que Ordeal les da, o elige otros fallos`,
+  }),
   'value-crossed': entry<Texts<'key' | 'value' | 'from' | 'to'>>({
     en: ({ key, value, from, to }) =>
       `the partitions tested nothing: while ${from} was cut off from ${to}, ${value} was written to ${key} at ${from}, and ${to} returned it. The nodes probably share a file, a Unix socket or a database, or use other addresses than those that Ordeal gives them. Let them exchange data only through those addresses, or choose other faults`,

@@ -48,6 +48,12 @@ export const maelstromMessages = {
     en: ({ write }) => `a list of ["r", key, value] and ["${write}", key, value]`,
     es: ({ write }) => `una lista de ["r", clave, valor] y ["${write}", clave, valor]`,
   }),
+  'maelstrom.wrong-poll': entry<Texts<'node' | 'log' | 'from' | 'returned' | 'known'>>({
+    en: ({ node, log, from, returned, known }) =>
+      `in a poll of several logs, ${node} returned ${returned} for log ${log} from offset ${from}, but sends and other polls show ${known} there`,
+    es: ({ node, log, from, returned, known }) =>
+      `en un poll de varios logs, ${node} devolvió ${returned} para el log ${log} desde el offset ${from}, pero los envíos y otros polls muestran ahí ${known}`,
+  }),
   'maelstrom.failed-echo': entry<Texts<'count' | 'all' | 'node' | 'value' | 'error'>>({
     en: ({ count, all, node, value, error }) =>
       `Maelstrom requires every echo to come back, and ${count} of ${all} did not. First, ${node} was sent ${value}, which ended in: ${error}`,

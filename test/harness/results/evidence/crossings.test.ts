@@ -146,11 +146,36 @@ describe('a value that a node returns during a partition', () => {
     ['list-append', 'n1 → n2', call('txn', [['append', 'a', 3]]), asked('txn', [['r', 'a', [3]]])],
     ['rw-register', 'n1 → n2', call('txn', [['w', 'a', 3]]), asked('txn', [['r', 'a', 3]])],
     ['rw-register', 'none', call('txn', [['w', 'a', 3]]), asked('txn', [['r', 'b', 3]])],
-    ['counter', 'none', call('add', 3), asked('read', 3)],
+    ['counter', 'n1 → n2', call('add', 3), asked('read', 3)],
   ];
   for (const [spec, route, update, seen] of kinds)
     it(`${route === 'none' ? 'is another one' : 'has crossed'} in ${spec}: ${JSON.stringify(seen[1]!.value)}`, () =>
       assert.equal(routeIn(during(update, seen), spec), route));
+});
+
+describe('a sum that a node returns during a partition', () => {
+  const add = (amount: number, more = {}): Step => byClient(2, call('add', amount, more));
+  const sumAtN2 = (result: number): Step => byClient(1, call('read', null, { ...atN2, result }));
+  table(
+    (steps) => routeIn(steps, 'counter'),
+    [
+      ['has crossed if the other increments are too few', 'n1 → n2', add(2), ...during(add(3), sumAtN2(3))],
+      ['may come from before the cut', 'none', add(3), ...during(add(3), sumAtN2(3))],
+      [
+        'may come from its own side',
+        'none',
+        ...during(add(3), byClient(3, call('add', 3, atN3)), sumAtN2(3)),
+      ],
+      ['may lack a decrement', 'none', add(3), ...during(add(-1), add(1), sumAtN2(3))],
+      ['may be that of another key', 'none', add(3), ...during(add(3, { key: 'y' }), sumAtN2(3))],
+      [
+        "may be in its writer's context",
+        'none',
+        ...during(add(3), byClient(2, call('read', null, { ...atN2, result: 3 }))),
+      ],
+      ['is a violation instead if it exceeds all increments', 'none', ...during(add(3), sumAtN2(4))],
+    ],
+  );
 });
 
 describe('a run in which a value crossed a cut', () => {

@@ -4,6 +4,7 @@ import type { Json, JsonObject } from '../../../../harness/base/json.ts';
 import { toWire } from '../../../../harness/client/profile.ts';
 import { quotationOf } from '../../../../harness/client/refusals.ts';
 import type { Action } from '../../../../harness/contract/action.ts';
+import { inEnglish } from '../../../../harness/contract/messages/index.ts';
 import { profileOf } from '../../../../harness/targets/maelstrom/asSystem.ts';
 import { MaelstromClients, type Call } from '../../../../harness/targets/maelstrom/clients.ts';
 import { dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
@@ -56,6 +57,32 @@ describe("Maelstrom's log consumers", () => {
     poll('k2', 0, { 2: [[0, 'b']] });
     assert.deepEqual(poll('k2', 1, { 1: [[0, 'a']] }), { 1: 0, 2: 1 });
     assert.deepEqual(poll('k2', 1, {}), { 2: 1 });
+  });
+
+  it('check the pages of the other logs too', () => {
+    const warningsOf = (page: Json): readonly string[] => {
+      clients = clientsOf('kafka', 1);
+      for (const [offset, message] of ['a', 'b', 'c', 'unanswered'].entries()) {
+        const call = clients.call(n0, { method: 'POST', path: '/send', body: { key: 'k1', message } });
+        call.finish(offset < 3 ? { body: { type: 'send_ok', offset } } : null);
+      }
+      poll('k1', 0, { 1: [[0, 'a']] });
+      poll('k2', 0, { 2: [[0, 'x']] });
+      assert.deepEqual(poll('k2', 1, { 1: page }), { 1: 1, 2: 1 });
+      return clients.otherPages.warnings.map(inEnglish);
+    };
+    const [a, b, c] = [
+      [0, 'a'],
+      [1, 'b'],
+      [2, 'c'],
+    ] as const;
+    for (const page of [[], [b], [b, c], [b, c, [7, 'unanswered']]]) assert.deepEqual(warningsOf(page), []);
+    for (const page of [[a, b], [b, b], [c, b], [[1, 'c']], [b, c, [3, 'x']]])
+      assert.equal(warningsOf(page).length, 1, JSON.stringify(page));
+    assert.match(
+      warningsOf([c])[0]!,
+      /n0 returned \[\[2,"c"]] for log 1 from offset 1, .* \[\[1,"b"],\[2,"c"]]/,
+    );
   });
 
   it('list the committed offsets of the last four logs and their own, as a new client', () => {
