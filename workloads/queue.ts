@@ -37,7 +37,7 @@ export const queue: Workload = {
     return f === 'dequeue' ? { kind: 'dequeue', key } : { kind: 'enqueue', key, value };
   },
   completed: ({ f, value }, result) => (f === 'dequeue' ? result : value),
-  // Open dequeues make the search for a total order exponential, so it can only refute linearizability.
+  // The search for a total order is bounded, and so is not the checker of a level.
   checker: (level) => (level === 'no-lost-writes' ? checkerOf(level, { spec: queueSpec }) : null),
   isTestOf: (level) => implies(level, 'linearizable'),
   always: [],

@@ -21,8 +21,6 @@ export interface Checker extends UserChecker {
   readonly evidence: Evidence;
   /** Its verdict does not rest on the operations. So none has to succeed, and no subset of them is a counterexample. */
   readonly ignoresOperations?: true;
-  /** It is a bounded search for a violation. If it gives up, the other checkers decide, and the results say so. */
-  readonly onlyRefutes?: true;
 }
 
 /** A checker as users write it. It gets the default evidence (evidence.ts). */

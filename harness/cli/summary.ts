@@ -169,11 +169,8 @@ function testedLine(results: Results, language: Language): string {
 }
 
 /** The checks with this result, apart from measurements and guarantees that the run does not require. */
-function decidingChecks(
-  { checkers, gaveUp = [], guarantee: { judged } }: Results,
-  valid: Validity,
-): string[] {
-  const optional = ['staleness', ...gaveUp, ...guarantees.filter((level) => !judged.includes(level))];
+function decidingChecks({ checkers, guarantee: { judged } }: Results, valid: Validity): string[] {
+  const optional = ['staleness', ...guarantees.filter((level) => !judged.includes(level))];
   return Object.keys(checkers).filter((name) => checkers[name]?.valid === valid && !optional.includes(name));
 }
 

@@ -262,8 +262,6 @@ export interface Results extends Coded {
   readonly checkers: Readonly<Record<string, Verdict>>;
   /** The names of the checkers that decide `valid`. */
   readonly deciding: readonly string[];
-  /** The bounded searches that gave up before they found a violation or ruled one out. Absent if none did. */
-  readonly gaveUp?: readonly string[];
   /** How a test function ended, unless the run ended first. */
   readonly testEnding?: TestEnding;
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };

@@ -24,8 +24,7 @@ import type { SequentialSpec } from '../specs/spec.ts';
 import { inconclusive, type CheckPlan } from '../verdict/checkPlan.ts';
 import { runChecks, unknownReasons, type CheckOutcome, type Effort } from '../verdict/runChecks.ts';
 import { checkStated, unlessAssumed, unlessSkewed } from './assumptions.ts';
-import { gaveUpWarnings } from './checked.ts';
-import { claimCheckers, type ClaimCheckers } from './claimCheckers.ts';
+import { claimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
 import { faultEventsIn, type FaultEvent } from '../contract/faultEvent.ts';
@@ -132,7 +131,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   const { history, spec } = question;
   const events = faultEventsIn(input.history);
   const { plan, outcome } = outcomeOf(input, question, events);
-  const { valid, levels, deciding, gaveUp = [] } = outcome;
+  const { valid, levels, deciding } = outcome;
   const coded = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
   const checkers = withProbeValues(coded, history, input.observed?.probeWrites);
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
@@ -158,7 +157,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       claimed: claim.guarantees,
       claimHeld: claimHeld(claim, config.guarantee, { valid, held, violated }),
       judged: outcome.plan.levels,
-      instead: without(gaveUp, claimCheckers(workload, claim, config.guarantee).instead),
+      instead: claimCheckers(workload, claim, config.guarantee).instead,
       held,
       violated,
       undecided,
@@ -168,7 +167,6 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     },
     checkers: Object.fromEntries(checkers),
     deciding,
-    ...(gaveUp.length > 0 && { gaveUp }),
     ...(testEnding && { testEnding }),
     operations: outcomesOf(history),
     ...(mismatches > 0 && { mismatches }),
@@ -180,7 +178,6 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     warnings: distinct([
       ...(input.warnings ?? []),
       ...claimScopeWarnings(claim, config.guarantee, levels),
-      ...gaveUpWarnings({ valid, gaveUp }),
       ...warningsOfChecks(input, checkers, plan),
       ...warningsOfFaults(input, history, faults),
       ...sharedFolderWarnings(config, events),
@@ -199,13 +196,6 @@ export function judgeHistory(input: CheckRunInput): Judgement {
 function withAccount(results: Results, input: CheckRunInput, ledger: Ledger): Results {
   const untested = input.workload.isTestFunction ? undefined : untestedIn(input, ledger, results);
   return { ...results, byKind: kindReports(input.history), ...(untested && { untested }) };
-}
-
-/** A search that gave up stands in for no level. */
-function without(gaveUp: readonly string[], instead: ClaimCheckers['instead']): ClaimCheckers['instead'] {
-  return Object.fromEntries(
-    Object.entries(instead).map(([level, names]) => [level, names.filter((name) => !gaveUp.includes(name))]),
-  );
 }
 
 /** Runs the checks. A pass stands only if the replies that could not be read hide no violation. */

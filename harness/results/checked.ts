@@ -1,6 +1,5 @@
 /** What a run checked, for the summaries of runs and campaigns. */
 import { guarantees } from '../contract/guarantee.ts';
-import { message, type Phrase } from '../contract/messages/index.ts';
 import type { Results } from '../contract/results.ts';
 
 export interface Checked {
@@ -8,29 +7,20 @@ export interface Checked {
   readonly checks: readonly string[];
   /** The claimed guarantees that only such stand-ins cover. */
   readonly inPart: readonly string[];
-  /** The bounded searches that gave up, in a campaign on any seed. They are not among `checks`. */
-  readonly gaveUp?: readonly string[];
 }
 
-export function checkedIn({ checkers, gaveUp, guarantee: { judged, instead = {} } }: Results): Checked {
+export function checkedIn({ checkers, guarantee: { judged, instead = {} } }: Results): Checked {
   const named = [...new Set([...judged, ...Object.values(instead).flat()])];
   // A user's test may have checkers and no guarantee.
-  const others: readonly string[] = ['stats', 'staleness', ...guarantees, ...(gaveUp ?? [])];
+  const others: readonly string[] = ['stats', 'staleness', ...guarantees];
   const own = Object.keys(checkers).filter((name) => !others.includes(name));
   const inPart = Object.entries(instead).flatMap(([level, checks]) => (checks.length > 0 ? [level] : []));
-  return { checks: named.length > 0 ? named : own, inPart, ...(gaveUp && { gaveUp }) };
+  return { checks: named.length > 0 ? named : own, inPart };
 }
 
 /** Sorted, so that seeds may arrive in any order. */
 export function unionOf(one: Checked | undefined, other: Checked): Checked {
   const union = (field: keyof Checked): readonly string[] =>
-    [...new Set([...(one?.[field] ?? []), ...(other[field] ?? [])])].sort();
-  const gaveUp = union('gaveUp');
-  const checks = union('checks').filter((name) => !gaveUp.includes(name));
-  return { checks, inPart: union('inPart'), ...(gaveUp.length > 0 && { gaveUp }) };
-}
-
-/** Only a pass needs them. */
-export function gaveUpWarnings({ valid, gaveUp = [] }: Pick<Results, 'valid' | 'gaveUp'>): readonly Phrase[] {
-  return valid === true ? gaveUp.map((check) => message('search-gave-up', { check })) : [];
+    [...new Set([...(one?.[field] ?? []), ...other[field]])].sort();
+  return { checks: union('checks'), inPart: union('inPart') };
 }

@@ -48,8 +48,6 @@ export interface CheckOutcome {
   readonly checkers: ReadonlyMap<string, Verdict>;
   /** The names of the checkers that determine `valid`. */
   readonly deciding: readonly string[];
-  /** The names of the searches that could only refute, and gave up. They are not among `deciding`. */
-  readonly gaveUp?: readonly string[];
 }
 
 /**
@@ -137,9 +135,7 @@ function runCheckers(history: History, plan: CheckPlan, effort: Effort): CheckOu
     checker,
     verdict: run(effort.measuresForSummary ? forSummary(checker) : checker, shareOf(budget, measureShare)),
   }));
-  const gaveUp = always.filter(({ checker, verdict }) => checker.onlyRefutes && verdict.valid === 'unknown');
-  const finished = always.filter((one) => !gaveUp.includes(one));
-  const deciding = [...requested, ...finished];
+  const deciding = [...requested, ...always];
   const explained = explainer(history, {
     observers: plan.observers,
     ...(effort.minimisedMax !== undefined && { minimisedMax: effort.minimisedMax }),
@@ -148,7 +144,7 @@ function runCheckers(history: History, plan: CheckPlan, effort: Effort): CheckOu
   return {
     history,
     plan,
-    valid: validityOf(plan, requested, finished),
+    valid: validityOf(plan, requested, always),
     levels,
     checkers: new Map([
       ...deciding.map(({ name, checker, verdict }) => [name, explained(checker, verdict, budget)] as const),
@@ -159,11 +155,10 @@ function runCheckers(history: History, plan: CheckPlan, effort: Effort): CheckOu
             effort.minimisesRequestedOnly === true ? verdict : explained(checker, verdict, spare),
           ] as const,
       ),
-      ...[...gaveUp, ...measured].map(({ name, verdict }) => [name, verdict] as const),
+      ...measured.map(({ name, verdict }) => [name, verdict] as const),
     ]),
     // A requested level may also be among the checks that always apply.
     deciding: [...new Set(deciding.map(({ name }) => name))],
-    gaveUp: gaveUp.map(({ name }) => name),
   };
 }
 

@@ -10,7 +10,6 @@ import type { Results } from '../../harness/contract/results.ts';
 import { schemaProblems } from '../../harness/contract/schemas/validate.ts';
 import type { Workload } from '../../harness/generator/workload.ts';
 import { History } from '../../harness/history/columns/history.ts';
-import { checkedIn, unionOf } from '../../harness/results/checked.ts';
 import { claimPlan } from '../../harness/results/claimPlan.ts';
 import { runChecks } from '../../harness/verdict/runChecks.ts';
 import { bank } from '../../workloads/bank.ts';
@@ -166,20 +165,17 @@ describe('a search that gives up', () => {
   const hard = resultsOf([...start, ...unknown, balances(opening.a - 1001, opening.b + 1001)]);
   const easy = resultsOf([...start, balances(opening.a - 4, opening.b + 4)]);
 
-  it('leaves the pass to the other checks, and is reported', () => {
-    assert.equal(hard.valid, true, hard.reasons.join());
-    assert.deepEqual(hard.gaveUp, ['follows-spec']);
-    assert.equal(hard.checkers['follows-spec']?.valid, 'unknown');
+  it('leaves the verdict unknown', () => {
+    assert.deepEqual([hard.valid, easy.valid], ['unknown', true]);
+    assert.match(hard.reasons.join(), /follows-spec: the search gave up/);
     assert.deepEqual(schemaProblems('results', JSON.parse(JSON.stringify(hard))), []);
-    assert.match(summary(hard), /the search of follows-spec gave up/);
+    assert.doesNotMatch(summary(hard), /held: .*follows-spec/);
   });
 
-  it('is not listed as held, in a run or in its campaign', () => {
-    assert.match(summary(easy), /held: .*follows-spec/);
-    assert.doesNotMatch(summary(hard), /held: .*follows-spec/);
-    const campaign = unionOf(unionOf(checkedIn(hard), checkedIn(easy)), checkedIn(easy));
-    assert.deepEqual(campaign.checks, ['bank', 'snapshot-isolation']);
-    assert.deepEqual(campaign.gaveUp, ['follows-spec']);
+  it('is not needed to find which of many open transfers took effect', () => {
+    const open = Array.from({ length: 24 }, (_, at) => transfer(at + 1, 'info'));
+    const results = resultsOf([...start, ...open, balances(opening.a - 4 - 57, opening.b + 4 + 57)]);
+    assert.equal(results.valid, true, results.reasons.join());
   });
 });
 

@@ -28,7 +28,7 @@ export function isGaveUp(caveat: Phrase): caveat is Message {
   if (typeof caveat === 'string') return false;
   const { code } = caveat;
   if (isAboutMaelstrom(caveat)) return true;
-  return code === 'search-gave-up' || Object.hasOwn(gaveUpMessages, code) || responseCodes.has(code);
+  return Object.hasOwn(gaveUpMessages, code) || responseCodes.has(code);
 }
 
 /** Each kind of operation has a group of its own, as has each flaw or reason in a warning about Maelstrom. */

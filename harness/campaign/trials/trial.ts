@@ -27,7 +27,7 @@ import type { Crash } from '../../contract/crash.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { FileStatements } from '../../contract/source.ts';
-import { checkedIn, gaveUpWarnings, type Checked } from '../../results/checked.ts';
+import { checkedIn, type Checked } from '../../results/checked.ts';
 import { unclaimedFaultWarnings } from '../../results/checkRun.ts';
 import { pooledIn, seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
 import { rejectionWarnings } from '../../results/evidence/rejections.ts';
@@ -208,7 +208,6 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...takeoverAdvice({ config: plan.config, observed: simulated.observed }, events),
     ...phrasesOf(results, results.warnings).filter(isAboutResponses),
     ...phrasesOf(results, results.warnings).filter(isAboutMaelstrom),
-    ...gaveUpWarnings(results),
     ...singleNodeWarnings(results.checkers['convergence']),
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.description.claim.writeOrder),
     ...rejectionWarnings(results.checkers['stats']),

@@ -1,17 +1,23 @@
 /**
- * A bounded search for a violation of linearizability, for workloads whose histories are often too hard to decide: each
- * update without a response doubles the states of a bank or a queue.
+ * A bounded check of linearizability, for workloads whose histories can be too hard to decide: each update without a response
+ * doubles the states of a bank or an inventory.
  */
 import { message, withCoded } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId } from '../../history/columns/interner.ts';
+import { bank } from '../../specs/bank.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { atMost } from '../budget.ts';
 import type { Checker } from '../checker.ts';
+import { conclude } from '../conclude.ts';
+import { findsBankOrder } from './bankOrder.ts';
 import { linearizable } from './linearizable.ts';
+import { Refusals } from './refusals.ts';
 
 /** The bound, in search nodes. Hard histories grow exponentially, so a larger one decides few more. */
-const nodesMin = 5_000;
+const nodesMin = 500_000;
+/** A bank's hard histories are left to a search of their own. */
+const bankNodesMin = 5_000;
 const nodesPerOperation = 10;
 
 export function followsSpec(spec: SequentialSpec): Checker {
@@ -20,15 +26,15 @@ export function followsSpec(spec: SequentialSpec): Checker {
     name: 'follows-spec',
     ...withCoded({ meaning: message('checks-follows-spec', { spec: spec.name }) }),
     evidence: search.evidence,
-    onlyRefutes: true,
     check(history, budget) {
-      const nodesMax = nodesMin + nodesPerOperation * history.operations.length;
-      const { valid, anomalies, stats } = search.check(
-        withoutUnexplainedSales(history),
-        atMost(nodesMax, budget),
-      );
-      if (valid === 'unknown')
-        return withCoded({ valid, anomalies, stats, reason: message('too-many-orders') });
+      const nodesMax =
+        (spec === bank ? bankNodesMin : nodesMin) + nodesPerOperation * history.operations.length;
+      const checked = withoutUnexplainedSales(history);
+      const { valid, anomalies, stats } = search.check(checked, atMost(nodesMax, budget));
+      if (valid === 'unknown') {
+        const isFound = spec === bank && findsBankOrder(new Refusals(checked, bank).withAllObserved());
+        return conclude(anomalies, stats, isFound ? undefined : message('too-many-orders'));
+      }
       // Removing an update would make every later read wrong, so the search's own proof is not reduced further.
       return { valid, stats, anomalies: anomalies.map((anomaly) => ({ ...anomaly, minimal: anomaly.ops })) };
     },

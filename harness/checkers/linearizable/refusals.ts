@@ -55,6 +55,11 @@ export class Refusals {
     return this.rows.length > 0 && decide(plain).valid === true ? this.observing(this.rows) : plain;
   }
 
+  /** The history in which every refusal is an operation of the spec. */
+  withAllObserved(): History {
+    return this.observing(this.rows);
+  }
+
   /** The history in which these refusals are operations of the spec, and all others are failures. */
   private observing(observed: readonly number[]): History {
     const { history } = this;

@@ -1,17 +1,18 @@
 /**
- * FIFO queues in which each element is enqueued once and every dequeue completed. By the bad patterns of Henzinger,
+ * FIFO queues in which each element is enqueued once. By the bad patterns of Henzinger,
  * Sezgin & Vafeiadis ("Aspect-Oriented Linearizability Proofs", CONCUR 2013), such a history is linearizable if and
- * only if:
+ * only if its open dequeues can be completed so that:
  *
  * - every dequeued element was enqueued, was dequeued only once, and was not dequeued before its enqueue started;
  * - no element was overtaken, i.e. enqueued before another element but dequeued after it or never;
  * - every dequeue that found the queue empty spans a moment at which no element was certain to be in the queue.
  *
  * An open enqueue whose element was never dequeued may not have taken effect, and is dropped. An open dequeue may
- * have removed any element, so this special case does not apply if there is one.
+ * have removed an element that no response shows. The last two patterns depend only on when that dequeue starts, and the earlier an
+ * enqueue ends, the earlier that has to be. So it is best to pair the two in order of time.
  */
 import { nullId } from '../../../history/columns/interner.ts';
-import { failOutcome, never } from '../../../history/columns/operations.ts';
+import { never, okOutcome } from '../../../history/columns/operations.ts';
 import { queue } from '../../../specs/queue.ts';
 import { insertedLater, neverEmpty, neverInserted, overtaken, removedTwice } from './queueWitness.ts';
 import type { Refutation } from './refutation.ts';
@@ -29,7 +30,7 @@ export const fifoQueue: SpecialCase = {
     scratch.reserveNotes(history.events.values.size);
     try {
       const elements = elementsOf(part, scratch);
-      return elements && (violationOf(elements) ?? { valid: true });
+      return elements && decisionOf(elements);
     } finally {
       const { input } = history.operations;
       for (const row of rows) scratch.notes[input[row] ?? 0] = none;
@@ -37,11 +38,20 @@ export const fifoQueue: SpecialCase = {
   },
 };
 
-function violationOf(elements: Elements): Refutation | undefined {
+/** Undefined if the open dequeues are too few or too late. No few operations prove that, so the search explains it. */
+function decisionOf(elements: Elements): Decision | undefined {
   const unmatched = matchDequeues(elements);
   if (unmatched) return unmatched;
-  const { byEnd, count } = byEndOfEnqueue(elements);
-  return findOvertaken(elements, byEnd, count) ?? findFalselyEmpty(elements, byEnd, count);
+  const { dequeue, openDequeues } = elements;
+  const violationAmong = (some: Int32Array): Refutation | undefined =>
+    findOvertaken(elements, some) ?? findFalselyEmpty(elements, some);
+  const byEnd = byEndOfEnqueue(elements);
+  if (openDequeues.length === 0) return violationAmong(byEnd) ?? { valid: true };
+  const certain = violationAmong(byEnd.filter((element) => dequeue[element] !== none));
+  if (certain) return certain;
+  const missing = byEnd.filter((element) => dequeue[element] === none);
+  for (const [at, element] of missing.entries()) dequeue[element] = openDequeues[at] ?? none;
+  return violationAmong(byEnd) ? undefined : { valid: true };
 }
 
 function matchDequeues(elements: Elements): Refutation | undefined {
@@ -50,7 +60,7 @@ function matchDequeues(elements: Elements): Refutation | undefined {
   const dequeueF = part.history.events.fNames.find('dequeue');
   for (const row of part.rows) {
     const value = output[row] ?? 0;
-    if (f[row] !== dequeueF || outcome[row] === failOutcome || value === nullId) continue;
+    if (f[row] !== dequeueF || outcome[row] !== okOutcome || value === nullId) continue;
     const element = scratch.notes[value] ?? none;
     if (element === none) return neverInserted(part, row, 'enqueued');
     const enqueued = enqueue[element] ?? 0;
@@ -63,7 +73,7 @@ function matchDequeues(elements: Elements): Refutation | undefined {
 }
 
 /** The elements whose enqueue was acknowledged, in order of acknowledgement. */
-function byEndOfEnqueue({ part, count, enqueue, scratch }: Elements): { byEnd: Int32Array; count: number } {
+function byEndOfEnqueue({ part, count, enqueue, scratch }: Elements): Int32Array {
   const { end } = part.history.operations;
   const byEnd = scratch.array(2, count);
   let ended = 0;
@@ -75,7 +85,7 @@ function byEndOfEnqueue({ part, count, enqueue, scratch }: Elements): { byEnd: I
   }
   byEnd.subarray(0, ended).sort();
   for (let at = 0; at < ended; at++) byEnd[at] = scratch.atEvent[byEnd[at] ?? 0] ?? 0;
-  return { byEnd, count: ended };
+  return byEnd.subarray(0, ended);
 }
 
 /** The start of the element's dequeue, or `never` if it was not dequeued. */
@@ -85,7 +95,7 @@ function dequeueStart({ part, dequeue }: Elements, element: number): number {
 }
 
 /** Sweeps enqueues by start. Among the elements whose enqueue has completed, tracks the one that is dequeued last. */
-function findOvertaken(elements: Elements, byEnd: Int32Array, endedCount: number): Refutation | undefined {
+function findOvertaken(elements: Elements, byEnd: Int32Array): Refutation | undefined {
   const { part, count, enqueue, dequeue } = elements;
   const { start, end } = part.history.operations;
   let at = 0;
@@ -93,7 +103,7 @@ function findOvertaken(elements: Elements, byEnd: Int32Array, endedCount: number
   let lastStart = -1;
   for (let element = 0; element < count; element++) {
     const startedAt = start[enqueue[element] ?? 0] ?? 0;
-    for (; at < endedCount && (end[enqueue[byEnd[at] ?? 0] ?? 0] ?? 0) < startedAt; at++) {
+    for (; at < byEnd.length && (end[enqueue[byEnd[at] ?? 0] ?? 0] ?? 0) < startedAt; at++) {
       const dequeued = dequeueStart(elements, byEnd[at] ?? 0);
       if (dequeued > lastStart) [last, lastStart] = [byEnd[at] ?? 0, dequeued];
     }
@@ -107,20 +117,20 @@ function findOvertaken(elements: Elements, byEnd: Int32Array, endedCount: number
  * An element is certainly in the queue from the completion of its enqueue to the start of its dequeue. These
  * intervals must not completely cover a dequeue that found the queue empty.
  */
-function findFalselyEmpty(elements: Elements, byEnd: Int32Array, endedCount: number): Refutation | undefined {
+function findFalselyEmpty(elements: Elements, byEnd: Int32Array): Refutation | undefined {
   const { part, scratch } = elements;
   const { f, start, end, output, outcome } = part.history.operations;
   const dequeueF = part.history.events.fNames.find('dequeue');
-  const from = scratch.array(3, endedCount);
-  const to = scratch.array(4, endedCount);
-  const intervals = coveredIntervals(elements, byEnd, endedCount, from, to);
+  const from = scratch.array(3, byEnd.length);
+  const to = scratch.array(4, byEnd.length);
+  const intervals = coveredIntervals(elements, byEnd, from, to);
   let at = 0;
   for (const row of part.rows) {
-    if (f[row] !== dequeueF || outcome[row] === failOutcome || output[row] !== nullId) continue;
+    if (f[row] !== dequeueF || outcome[row] !== okOutcome || output[row] !== nullId) continue;
     const startedAt = start[row] ?? 0;
     while (at < intervals && (to[at] ?? 0) < startedAt) at++;
     if (at < intervals && (from[at] ?? 0) < startedAt && (end[row] ?? 0) < (to[at] ?? 0))
-      return neverEmpty(elements, coverOf(elements, byEnd.subarray(0, endedCount), row), row);
+      return neverEmpty(elements, coverOf(elements, byEnd, row), row);
   }
   return undefined;
 }
@@ -129,16 +139,10 @@ function findFalselyEmpty(elements: Elements, byEnd: Int32Array, endedCount: num
  * Merges the intervals in which some element is certainly present into `from` and `to`. Returns the number of
  * intervals.
  */
-function coveredIntervals(
-  elements: Elements,
-  byEnd: Int32Array,
-  endedCount: number,
-  from: Int32Array,
-  to: Int32Array,
-): number {
+function coveredIntervals(elements: Elements, byEnd: Int32Array, from: Int32Array, to: Int32Array): number {
   const { end } = elements.part.history.operations;
   let count = 0;
-  for (let at = 0; at < endedCount; at++) {
+  for (let at = 0; at < byEnd.length; at++) {
     const element = byEnd[at] ?? 0;
     const since = end[elements.enqueue[element] ?? 0] ?? 0;
     const until = dequeueStart(elements, element);

@@ -12,6 +12,8 @@ export interface Elements {
   readonly enqueue: Int32Array;
   /** The row of the dequeue, or `none`. */
   readonly dequeue: Int32Array;
+  /** The rows of the dequeues without a response, in invocation order. */
+  readonly openDequeues: readonly number[];
   readonly scratch: Scratch;
 }
 
@@ -24,11 +26,12 @@ export function elementsOf(part: Part, scratch: Scratch): Elements | undefined {
   const enqueue = scratch.array(0, rows.length);
   const dequeue = scratch.array(1, rows.length);
   const [enqueueF, dequeueF] = [history.events.fNames.find('enqueue'), history.events.fNames.find('dequeue')];
+  const openDequeues: number[] = [];
   let count = 0;
   for (const row of rows) {
     if (outcome[row] === failOutcome) continue;
     if (f[row] === dequeueF) {
-      if (outcome[row] !== okOutcome) return undefined;
+      if (outcome[row] !== okOutcome) openDequeues.push(row);
       continue;
     }
     const value = input[row] ?? 0;
@@ -37,5 +40,5 @@ export function elementsOf(part: Part, scratch: Scratch): Elements | undefined {
     dequeue[count] = none;
     enqueue[count++] = row;
   }
-  return { part, count, enqueue, dequeue, scratch };
+  return { part, count, enqueue, dequeue, openDequeues, scratch };
 }

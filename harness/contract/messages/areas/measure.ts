@@ -113,8 +113,9 @@ export const measureMessages = {
       `algún orden de las operaciones que respeta el tiempo real explica todos los resultados (${spec})`,
   }),
   'too-many-orders': entry({
-    en: () => 'the search gave up, because the operations have too many possible orders',
-    es: () => 'la búsqueda se abandonó, porque las operaciones tienen demasiados órdenes posibles',
+    en: () => 'the search gave up, because the operations have too many possible orders. Use fewer clients',
+    es: () =>
+      'la búsqueda se abandonó, porque las operaciones tienen demasiados órdenes posibles. Usa menos clientes',
   }),
   'checks-restocks-kept': entry({
     en: () => 'the final stock includes every acknowledged restock',

@@ -17,12 +17,6 @@ export const warningMessages = {
     es: ({ swept, total }) =>
       `la prueba terminó antes de tiempo: solo probó ${swept} de los ${total} puntos de inyección de la operación`,
   }),
-  'search-gave-up': entry<Texts<'check'>>({
-    en: ({ check }) =>
-      `the search of ${check} gave up, so the pass rests on the other checks. It gets further with fewer clients, or fewer operations of unknown outcome`,
-    es: ({ check }) =>
-      `la búsqueda de ${check} se abandonó, así que el resultado se basa en las demás comprobaciones. Llega más lejos con menos clientes o con menos operaciones de resultado desconocido`,
-  }),
   'final-reads-timed-out': entry({
     en: () => 'the final reads timed out',
     es: () => 'se agotó el tiempo de las lecturas finales',

@@ -4,6 +4,7 @@ import { growOnlySet } from '../../../../../harness/checkers/linearizable/fast/g
 import { listAppend } from '../../../../../harness/checkers/linearizable/fast/listAppend.ts';
 import { unitCounter } from '../../../../../harness/checkers/linearizable/fast/unitCounter.ts';
 import type { Op } from '../../../../../harness/contract/event.ts';
+import { History } from '../../../../../harness/history/columns/history.ts';
 import { counter } from '../../../../../harness/specs/counter.ts';
 import { append } from '../../../../../harness/specs/kv.ts';
 import { queue } from '../../../../../harness/specs/queue.ts';
@@ -13,6 +14,7 @@ import type { Json } from '../../../../../harness/base/json.ts';
 import { agreesOn } from '../../fuzz.ts';
 import { corrupted, type Draw } from '../../randomHistory.ts';
 import { historiesOf, matchesReference, type Behaviour } from './histories.ts';
+import { isAllowed, wholeOf } from './orders.ts';
 
 const queued: Behaviour = {
   spec: queue,
@@ -80,6 +82,17 @@ describe('special cases for containers agree with brute force', () => {
     'FIFO queues',
     historiesOf({ behaviour: queued, operations: 12 }),
     matchesReference({ ...alike, specialCase: fifoQueue, spec: queue, isWitnessAlone: true }),
+    runs,
+  );
+  agreesOn(
+    'every valid FIFO queue of unique elements, whatever dequeues are open',
+    historiesOf({ behaviour: queued, operations: 12 }),
+    (ops) => {
+      const part = wholeOf(History.of(ops), queue);
+      const enqueued = ops.filter(({ f, type }) => f === 'enqueue' && type === 'invoke');
+      if (new Set(enqueued.map(({ value }) => value)).size === enqueued.length)
+        assert.equal(fifoQueue.decide(part)?.valid === true, isAllowed(part));
+    },
     runs,
   );
   agreesOn(
