@@ -1,8 +1,9 @@
 /**
- * Detects statuses recorded with too much certainty: `fail` after a timeout, or `ok` with a response that may be an
- * error.
+ * Detects statuses recorded with too much certainty: `fail` after a timeout, a refusal that only a status shows, or `ok` with a
+ * response that may be an error.
  */
 import { isObject, type Json } from '../../base/json.ts';
+import { decodeError, returnedFalse } from '../../contract/operationError.ts';
 import { failType, infoType, okType } from '../../history/columns/events.ts';
 import { History } from '../../history/columns/history.ts';
 import { falseId, nullId, trueId } from '../../history/columns/interner.ts';
@@ -74,6 +75,10 @@ function uncertaintyExplainer(input: CheckInput): (row: number, at: number) => P
         error: elideMiddle(error),
         at,
       });
+    // A run that marks what it assumed has stated the rest. Otherwise, only the run's folder tells.
+    const mayBeAssumed = events.assumed === undefined && events.refusals?.has(at) === true;
+    if (mayBeAssumed && (decodeError(error).code === 'status' || error === returnedFalse(f)))
+      return message('check.unstated-refusal', { f, error: elideMiddle(error), at });
     if (
       isOk &&
       result === falseId &&

@@ -14,7 +14,7 @@ describe('a history with an assumed refusal', () => {
   const folder = temporaryFolder();
 
   /** The key holds 1, a cas from `from` to 2 is refused, and a read returns `read`. */
-  function rowOf(from: number, read: number, otherwise?: 'fail' | 'info') {
+  function rowOf(from: number, read: number, otherwise?: 'fail' | 'info', error = '412') {
     const assumed = otherwise && { refusal: 'unmet', response: { status: 412 }, otherwise };
     const events = [
       { process: 0, type: 'invoke', f: 'write', value: 1 },
@@ -22,7 +22,7 @@ describe('a history with an assumed refusal', () => {
       { process: 0, type: 'invoke', f: 'cas', value: [1, 1] },
       { process: 0, type: 'ok', f: 'cas', value: [1, 1] },
       { process: 0, type: 'invoke', f: 'cas', value: [from, 2] },
-      { process: 0, type: 'fail', f: 'cas', value: [from, 2], error: '412', refusal: 'unmet', assumed },
+      { process: 0, type: 'fail', f: 'cas', value: [from, 2], error, refusal: 'unmet', assumed },
       { process: 0, type: 'invoke', f: 'read', value: null },
       { process: 0, type: 'ok', f: 'read', value: read },
     ];
@@ -38,7 +38,12 @@ describe('a history with an assumed refusal', () => {
     assert.deepEqual([valid, anomalies[0]!.kind, guarantee.violated], ['unknown', 'wrong-refusal', []]);
     const line = '"api": {"operations":{"cas":{"refusals":{"unmet":{"status":412}}}}}';
     assert.deepEqual(gaps![0]!.toState, [{ place: '', line }]);
-    assert.equal(rowOf(1, 1).valid, false);
+  });
+
+  it('is unknown if a file without its run has only a status to show for the refusal', () => {
+    assert.match(rowOf(1, 1, undefined, '409 not the leader').reasons.join(), /stated or guessed/);
+    assert.equal(rowOf(1, 1, undefined, 'the key holds another value').valid, false);
+    assert.equal(rowOf(1, 7, undefined, '409 not the leader').valid, false);
   });
 
   it('is unknown if an operation took effect that only the assumption calls a failure', () => {

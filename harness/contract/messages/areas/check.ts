@@ -134,6 +134,12 @@ export const checkMessages = {
     es: ({ f, type, error, at }) =>
       `${f} consta como ${type} con el error '${error}' (op. ${at}), pero tras un error así pudo tener efecto o no; registra esos resultados como info, y usa fail solo para las operaciones que con certeza no tuvieron efecto`,
   }),
+  'check.unstated-refusal': entry<Texts<'f' | 'error' | 'at'>>({
+    en: ({ f, error, at }) =>
+      `${f} is recorded as refused with '${error}' (op ${at}), but the file does not say whether that was stated or guessed; check its run folder instead, or remove the error from the refusals that are certain`,
+    es: ({ f, error, at }) =>
+      `${f} consta como rechazado con '${error}' (op. ${at}), pero el archivo no dice si eso se declaró o se supuso; comprueba la carpeta de su ejecución, o quita el error de los rechazos que sean seguros`,
+  }),
   'check.false-result': entry<Texts<'returned'>>({
     en: ({ returned }) =>
       `${returned}; if that means it failed, record it as fail, or as info if the outcome is unknown`,

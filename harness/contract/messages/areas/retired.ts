@@ -8,6 +8,12 @@ export const retiredMessages = {
     es: ({ names, value }) =>
       `datos insuficientes: cada ${names} devolvió ${value}. Devuelve los datos de la réplica como JSON`,
   }),
+  'search-gave-up': entry<Texts<'check'>>({
+    en: ({ check }) =>
+      `the search of ${check} gave up, so the pass rests on the other checks. It gets further with fewer clients, or fewer operations of unknown outcome`,
+    es: ({ check }) =>
+      `la búsqueda de ${check} se abandonó, así que el resultado se basa en las demás comprobaciones. Llega más lejos con menos clientes o con menos operaciones de resultado desconocido`,
+  }),
   'language-not-simulated': entry({
     en: () => 'only Python, JavaScript and TypeScript can be simulated',
     es: () => 'solo se pueden simular Python, JavaScript y TypeScript',
