@@ -423,7 +423,7 @@ describe('the tree is tidy', () => {
 
   it('only readers mention a revision or an earlier release', () => {
     const mention =
-      /\b(earlier|older|previous)[\s*/]+(releases?|gradebooks? (have|had))\b|\bolder (results|gradebooks?|files?|journals?)\b|\b(in|of|from|until|before|since|release) [01]\.[012]\.0\b|\b(files|journals?) (that predates?|from before|from when)|legacy(Hash| hash| default)|isLegacy|\brevisions?\b/i;
+      /\b(earlier|older|previous)[\s*/]+(releases?|gradebooks? (have|had))\b|\bolder (results|gradebooks?|files?|journals?|profiles?)\b|\b(in|of|from|until|before|since|release) [01]\.[012]\.0\b|\b(files|journals?) (that predates?|from before|from when)|legacy(Hash| hash| default)|isLegacy|\brevisions?\b/i;
     const mentioning = files.filter((file) => !aboutOtherSoftware.test(file) && mention.test(textOf(file)));
     assert.deepEqual(
       mentioning.filter((file) => !readers.includes(file)),

@@ -78,7 +78,7 @@ export interface ReplayStage extends Pick<Summary, 'unknown' | 'vacuous'> {
   readonly runs: number;
   /** The kind of the stored failure if that ended the stage, or else of its first failure; null if there was none. */
   readonly failure: string | null;
-  /** Whether its last run showed the stored failure. Absent if the scenario does not say how it failed. */
+  /** Whether its last run showed the stored failure. Absent if that is not known. */
   readonly showsStoredFailure?: boolean;
   /** The kind of failure in each run that failed in another way. Absent if none did. */
   readonly otherFailures?: readonly string[];

@@ -53,13 +53,17 @@ interface Flags extends Partial<Record<(typeof timingFlags)[number], string | nu
   readonly hasDefaultTimeLimit?: true;
 }
 
+/** Those that `--profile` can name. */
+export function profilesFor({ maelstrom }: { readonly maelstrom?: unknown }): readonly SimProfile[] {
+  return maelstrom === undefined ? simProfiles : [...simProfiles, maelstromProfile];
+}
+
 /** The profiles that consecutive seeds use in turn. Throws UsageError. */
 export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[] {
   const timing = flagArgs(flags, timingFlags);
   const name = profileNameIn(flags.profile);
   if (name !== undefined && name !== directedProfile) {
-    const known = planned.config.maelstrom === undefined ? simProfiles : [...simProfiles, maelstromProfile];
-    const profile = choose('profile', known, name);
+    const profile = choose('profile', profilesFor(planned.config), name);
     const isScripted = scriptedProfiles.includes(profile);
     if (isScripted && timing.length > 0)
       throw new UsageError(

@@ -4,6 +4,8 @@ import type { System } from '../contract/system.ts';
 import { rosterOf } from '../contract/roster.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { HarnessError, stackOf, UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
+import { MalformedEntry } from '../faults/fault.ts';
 import { stallKind, type Results } from '../contract/results.ts';
 import type { SimTrace, StorageLimits } from '../contract/trace.ts';
 import { sessionsFor } from '../verdict/sessions.ts';
@@ -147,7 +149,7 @@ async function performWork(
 ): Promise<readonly ServedTrial[] | RecordedRun | Debugged> {
   if (task.kind === 'debug') return debugScenario(subject, task);
   if (task.kind === 'record') return recordNew(subject, task.seed, { attempts: 0, steps: 0 });
-  if (task.kind === 'replay') return record(subject, task.scenario);
+  if (task.kind === 'replay') return record(subject, task.scenario).catch(rethrowForFile);
   if (task.kind === 'shrink') return recordNew(subject, task.seed, shrinkBudget);
   let seen: RecordedRun | undefined;
   const noting: SimSubject = {
@@ -209,6 +211,12 @@ function repeatedFailuresOf(subject: SimSubject): RepeatedFailures {
   const repeated = repeatedBySubject.get(subject) ?? new RepeatedFailures();
   repeatedBySubject.set(subject, repeated);
   return repeated;
+}
+
+/** A stored schedule may have been edited. */
+function rethrowForFile(error: unknown): never {
+  if (!(error instanceof MalformedEntry)) throw error;
+  throw new UsageError(message('cli.replay-malformed', { part: 'schedule', error: error.message }));
 }
 
 function rethrowWithRepro(

@@ -1,7 +1,7 @@
 /** Says what has become of a stored failure, from the runs of its replay. */
 import type { Validity } from '../../contract/verdict.ts';
 import { summaryOf, type Replay, type ReplayStage } from '../result.ts';
-import type { StoredFailure } from '../stored/failures.ts';
+import { provesFailure, type StoredFailure } from '../stored/failures.ts';
 import type { ReplayedRun, Stage } from './retries.ts';
 
 export interface ReportedRun extends ReplayedRun, Pick<Stage, 'what'> {}
@@ -26,10 +26,9 @@ export function reportOn(
 }
 
 function outcomeOf(stages: readonly Stage[], expected: StoredFailure, valid: Validity): Replay['outcome'] {
-  // Two crashes may have nothing in common.
-  const isVague = expected.kind === 'crash' && expected.signature === undefined;
-  if (stages.some(({ found }) => found !== undefined)) return isVague ? undefined : 'present';
-  if (valid === 'unknown') return undefined;
+  const matches = stages.flatMap(({ found }) => found?.failures ?? []);
+  if (provesFailure(matches, expected)) return 'present';
+  if (matches.length > 0 || valid === 'unknown') return undefined;
   return valid ? 'gone' : 'replaced';
 }
 
@@ -41,7 +40,9 @@ function stageReport({ what, trials, found }: Stage, expected: StoredFailure | u
   return {
     ...report,
     ...(found && { failure: expected.kind }),
-    showsStoredFailure: found !== undefined,
+    ...((found === undefined || provesFailure(found.failures, expected)) && {
+      showsStoredFailure: found !== undefined,
+    }),
     ...(otherFailures.length > 0 && { otherFailures }),
   };
 }

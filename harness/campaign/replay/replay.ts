@@ -1,7 +1,8 @@
 /** `sim --replay` of one scenario, with the current code. It passes only if the failure cannot be brought back. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { UsageError } from '../../contract/exit.ts';
+import { serviceOf } from '../../client/profile.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { selectsProgram, type CampaignOptions } from '../campaign.ts';
 import {
@@ -14,6 +15,7 @@ import {
 import { withCaveat } from '../fallback.ts';
 import { isRepeatable, storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
 import { perMinute, simResultOf, withRepro, type SimResult } from '../result.ts';
+import { profilesFor } from '../rotation.ts';
 import { directedProfile } from '../trials/drawSeed.ts';
 import { planScenario } from '../trials/planScenario.ts';
 import { Workers } from '../workers.ts';
@@ -43,6 +45,7 @@ export async function replayScenario(path: string, options: ReplayOptions): Prom
   return Workers.use(flags, options.signal, async (workers) => {
     if (scenario.script.kind === 'session') return replayPlayground(path, stored, workers, options);
     if (selectsProgram(flags)) requireSameWorkload(stored, workers);
+    requireValidOperations(stored, workers);
     return withCaveat(await replayFailure(path, stored, workers, options), workers.fallback);
   });
 }
@@ -66,9 +69,12 @@ function originalOptions(path: string, { options, scenario }: ScenarioFile): Cam
   // `latest` will point elsewhere once a failure is stored.
   const real = realpathSync(path);
   const schedule = originalSchedulePath(statSync(real).isDirectory() ? real : dirname(real));
+  // Only the original seed needs the profile, which may be gone or edited.
+  const { profile: _, ...others } = options;
+  const profile = profilesFor(options).find(({ name }) => name === scenario.profile)?.name;
   return {
-    ...options,
-    profile: scenario.profile,
+    ...others,
+    ...(profile !== undefined && { profile }),
     ...(existsSync(schedule) && { schedule }),
   };
 }
@@ -81,6 +87,25 @@ export function requireSameWorkload(
   if (stored === undefined) return;
   const { workload } = planScenario(campaign, scenario).config;
   if (stored !== workload) throw new UsageError(message('cli.replay-other-workload', { stored, workload }));
+}
+
+/** The schema knows neither the nodes nor the workload. Throws UsageError. */
+function requireValidOperations({ scenario }: OpenedScenario, { campaign }: Workers): void {
+  if (scenario.script.kind !== 'schedule' || scenario.operations === null) return;
+  const { description, workload, profile } = planScenario(campaign, scenario);
+  const service = serviceOf(profile);
+  for (const [at, op] of scenario.operations.entries())
+    try {
+      for (const node of [op.node, op.entry])
+        if (node !== undefined && !description.roster.all.includes(node))
+          throw new RangeError(`there is no node ${node}`);
+      // A user's workload runs only in a worker.
+      if (workload.custom === undefined) workload.action(op, service);
+    } catch (error) {
+      throw new UsageError(
+        message('cli.replay-malformed', { part: `operations[${at}]`, error: messageOf(error) }),
+      );
+    }
 }
 
 async function replayFailure(

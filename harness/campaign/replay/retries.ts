@@ -13,6 +13,7 @@ import { otherTimings } from './timings.ts';
 
 export interface ReplayedRun {
   readonly trial: Trial;
+  readonly failures: readonly StoredFailure[];
   /** Absent for the original seed, and for a program that had to be stopped. */
   readonly recorded?: RecordedRun;
 }
@@ -37,11 +38,11 @@ const counts = { scenario: 21, seed: 4, test: 5 };
 /** For Python servers and executables, which are costly to simulate. */
 const slowCounts = { scenario: 14, seed: 2, test: 3 };
 
-/** Ends early if the workers are stopped. */
+/** Ends early if the workers are stopped. The original seed is tried only if the options name its profile. */
 export async function retry(scenario: Scenario, search: Search): Promise<readonly Stage[]> {
   const { workers } = search;
   const { seed } = scenario;
-  const { isSlow, concurrency: given } = workers.options;
+  const { isSlow, profile, concurrency: given } = workers.options;
   const concurrency = typeof given === 'string' ? Number.parseInt(given, 10) * scenario.nodes : given;
   const count = isSlow ? slowCounts : counts;
   if (scenario.script.kind === 'test') {
@@ -53,6 +54,7 @@ export async function retry(scenario: Scenario, search: Search): Promise<readonl
     return [await runUntilFound('timings', others, search)];
   }
   const timings = await runUntilFound('timings', otherTimings(scenario, count.scenario, concurrency), search);
+  if (profile === undefined) return [timings];
   const original = await runOriginalSeed(seed, search);
   const stages = [timings, original];
   if (stages.some(({ found }) => found !== undefined) || !original.trials.every(isWorthRetiming))
@@ -75,7 +77,11 @@ async function runOriginalSeed(seed: number, { workers, expected }: Search): Pro
   // Only a recorded run has signatures.
   if (expected !== undefined && includesFailure(failures, expected) && isRepeatable(trial))
     failures = (await workers.record({ kind: 'record', seed }))?.storedFailures ?? [];
-  return { what: 'seed', trials, [includesFailure(failures, expected) ? 'found' : 'other']: { trial } };
+  return {
+    what: 'seed',
+    trials,
+    [includesFailure(failures, expected) ? 'found' : 'other']: { trial, failures },
+  };
 }
 
 export async function runUntilFound(
@@ -91,8 +97,7 @@ export async function runUntilFound(
     const { trial, recorded } = run;
     trials.push(trial);
     if (trial.kind !== null) {
-      const failures = recorded?.storedFailures ?? [{ kind: trial.kind }];
-      if (includesFailure(failures, expected)) return { what, trials, found: run, other };
+      if (includesFailure(run.failures, expected)) return { what, trials, found: run, other };
       other ??= run;
     }
     // The program is in a loop, which makes every run slow.
@@ -105,9 +110,10 @@ export async function runUntilFound(
 async function play(scenario: Scenario, workers: Search['workers']): Promise<ReplayedRun | undefined> {
   try {
     const recorded = await workers.record({ kind: 'replay', scenario });
-    return recorded && { trial: recorded.trial, recorded };
+    return recorded && { trial: recorded.trial, failures: recorded.storedFailures, recorded };
   } catch (error) {
-    if (error instanceof RunawayProgram) return { trial: error.trial };
-    throw error;
+    if (!(error instanceof RunawayProgram)) throw error;
+    const { trial } = error;
+    return { trial, failures: trial.kind === null ? [] : [{ kind: trial.kind }] };
   }
 }

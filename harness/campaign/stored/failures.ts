@@ -1,6 +1,6 @@
 /** How a run failed, in a form that can be stored and compared after the program has been edited. */
 import type { Op } from '../../contract/event.ts';
-import { isSameFailure, signatureOf } from '../trials/signature.ts';
+import { isGuess, isSameFailure, signatureOf } from '../trials/signature.ts';
 import type { Trial } from '../trials/trial.ts';
 
 export interface StoredFailure {
@@ -35,4 +35,11 @@ export function includesFailure(
       isSameFailure(signature, expected.signature)
     );
   });
+}
+
+/** The same, but a crash has to be known as that one, since two crashes may have nothing in common. */
+export function provesFailure(failures: readonly StoredFailure[], expected: StoredFailure): boolean {
+  const isTelling = ({ signature }: StoredFailure): boolean =>
+    signature !== undefined && expected.signature !== undefined && !isGuess(signature, expected.signature);
+  return includesFailure(expected.kind === 'crash' ? failures.filter(isTelling) : failures, expected);
 }

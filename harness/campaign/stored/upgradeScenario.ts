@@ -108,7 +108,7 @@ function withDraws({ scenario, options, workload }: ScenarioFile, stored: JsonOb
     ...complete,
     options: fixed ? randomOptions(target.model, fixed, stream.fork('options')) : [],
   };
-  if (script.kind === 'rounds') return withRoundsDraws(varied, profile);
+  if (script.kind === 'rounds') return withRoundsDraws(varied, profile, isProgram);
   const isInBursts = options.isSlow && (options.rate ?? options.challenge) === undefined;
   return isInBursts && scenario.operations === null
     ? { ...varied, bursts: burstsOfVersion1(profile, seed, options.timeLimit) }
@@ -123,15 +123,17 @@ function drawingProfile({ script, profile }: Scenario): string {
 }
 
 /** Its time limit gave the number of rounds, and the seeds of its power losses were drawn again, whatever it had stored. */
-function withRoundsDraws(scenario: Scenario, profile: string): Scenario {
+function withRoundsDraws(scenario: Scenario, profile: string, isProgram: boolean): Scenario {
   const { world, schedule, timeLimitMs } = scenario;
   const isLaggards = profile === 'laggards';
   const prng = createPrng(world.stream).fork('after-sends');
   const [, , seed] = [prng.next(), prng.next(), prng.next()];
+  // The limit only stops a run that hangs. It grew with a program's pace, which is not stored, up to tenfold.
+  const roundMs = isProgram ? 600_000 : 60_000;
   return {
     ...scenario,
     faults: isLaggards ? ['partition', 'kill'] : ['partition', 'kill', 'pause'],
-    timeLimitMs: 60_000 * (isLaggards ? 60 : Math.max(16, Math.ceil(timeLimitMs / 500))),
+    timeLimitMs: roundMs * (isLaggards ? 60 : Math.max(16, Math.ceil(timeLimitMs / 500))),
     schedule: schedule.filter(isAfterSend).map((entry) => ({ ...entry, seed: String(seed) })),
   };
 }

@@ -10,7 +10,7 @@ import type { TimedMove } from '../session/session.ts';
 
 /**
  * It holds everything that a profile decides, so that only the system, the user's flags and the simulator are left to shape its run.
- * Any edit that keeps to scenario.schema.json can be played.
+ * An edit that keeps to scenario.schema.json can be played, if the system has the nodes, faults and operations that it names.
  *
  * Invariants: `operations`, `rate` and `bursts` act only under the script `schedule`, and the last two only if `operations` is null.
  * `slowSyncs` and `threadPauses` act only under `rounds`. A test, a search and a session choose their own nodes, clients and faults.

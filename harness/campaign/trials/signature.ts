@@ -5,6 +5,7 @@ import type { Op } from '../../contract/event.ts';
 import type { Trial } from './trial.ts';
 
 const crashPrefix = 'crash: ';
+const bareCause = /^crash: (SIG[A-Z]+|exit)$/;
 
 /**
  * Null if nothing failed. Scenarios store it, to be compared by `isSameFailure`. One of a user's checkers may
@@ -33,6 +34,13 @@ export function isSameFailure(one: string | null, other: string | null): boolean
   const [otherCause, otherPlace, ...otherOutput] = other.split('\n');
   if (cause !== otherCause) return false;
   return place && otherPlace ? place === otherPlace : output.at(-1) === otherOutput.at(-1);
+}
+
+/** Whether `isSameFailure` would have only a bare signal or exit to go by, which any two mistakes may share. */
+export function isGuess(one: string, other: string): boolean {
+  const [cause = '', place, ...output] = one.split('\n');
+  const [, otherPlace] = other.split('\n');
+  return bareCause.test(cause) && !(place && otherPlace) && output.length === 0;
 }
 
 /** What two crashes with one cause have in common. For an executable, its lines are the cause, the place, and any last output. */

@@ -112,6 +112,10 @@ export const commandLineMessages = {
     es: ({ stored, given }) =>
       `este escenario se guardó para ${stored}, y solo admite un programa del mismo tipo: omite ${given}`,
   }),
+  'cli.replay-malformed': entry<Texts<'part' | 'error'>>({
+    en: ({ part, error }) => `this scenario cannot be played: ${error}. Correct ${part} in its file`,
+    es: ({ part, error }) => `no se puede reproducir este escenario: ${error}. Corrige ${part} en su archivo`,
+  }),
   'cli.replay-other-workload': entry<Texts<'stored' | 'workload'>>({
     en: ({ stored, workload }) =>
       `this scenario has the workload ${stored}, but the program has ${workload}: give a program with the same workload`,

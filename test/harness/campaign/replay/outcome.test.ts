@@ -13,8 +13,13 @@ import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
-/** Replays a stored `stall`. Timing number n fails as `kinds[n]`, and the original seed as `ofSeed`. */
-async function replayed(kinds: readonly (string | null)[], ofSeed: string | null = null) {
+/** Replays a failure with the signature `stored`. Timing number n fails with `signatures[n]`, and the original seed with `ofSeed`. */
+async function replayed(
+  signatures: readonly (string | null)[],
+  ofSeed: string | null = null,
+  stored = 'stall',
+) {
+  const failureOf = (signature: string) => ({ kind: signature.split(':')[0]!, signature });
   const scenario = {
     seed: 1,
     timing: 0,
@@ -22,7 +27,7 @@ async function replayed(kinds: readonly (string | null)[], ofSeed: string | null
     schedule: [],
     operations: null,
   } as unknown as Scenario;
-  const runOf = (kind: string | null = null) => ({
+  const runOf = (signature: string | null = null, kind = signature && failureOf(signature).kind) => ({
     scenario: { ...scenario, timing: 100 },
     trial: {
       seed: 1,
@@ -34,15 +39,15 @@ async function replayed(kinds: readonly (string | null)[], ofSeed: string | null
       operations: 1,
       probes: {},
     },
-    storedFailures: kind === null ? [] : [{ kind, signature: kind }],
+    storedFailures: signature === null ? [] : [failureOf(signature)],
   });
   const workers = {
-    options: { isSlow: true },
+    options: { isSlow: true, profile: 'swarm' },
     runSeed: () => Promise.resolve([runOf(ofSeed).trial]),
     record: (work: { scenario?: Scenario }) =>
-      Promise.resolve(runOf(work.scenario ? kinds[work.scenario.timing] : ofSeed)),
+      Promise.resolve(runOf(work.scenario ? signatures[work.scenario.timing] : ofSeed)),
   };
-  const search = { workers, expected: { kind: 'stall', signature: 'stall' } } as unknown as Search;
+  const search = { workers, expected: failureOf(stored) } as unknown as Search;
   const stages = [await runUntilFound('scenario', [scenario], search), ...(await retry(scenario, search))];
   const shown = reportedRun(stages)?.trial.kind;
   const replay = { seed: 1, ...reportOn(stages, search.expected, shown === undefined) };
@@ -74,6 +79,28 @@ describe('a replay that looks for its own failure', () => {
     it(`says that it is ${outcome}`, async () => {
       const result = await replayed(kinds, ofSeed);
       assert.deepEqual([result.outcome, result.shown], [outcome, shown]);
+    });
+
+  for (const [stored, now, outcome] of [
+    ['SIGSEGV\n', 'SIGSEGV\n', undefined],
+    ['SIGSEGV\ncut', 'SIGSEGV\n', undefined],
+    ['SIGSEGV\n', 'SIGSEGV\ncut', undefined],
+    ['exit\n', 'exit\n', undefined],
+    ['SIGSEGV\ncut', 'SIGSEGV\ncut', 'present'],
+    ['SIGABRT\n\nno log', 'SIGABRT\n\nno log', 'present'],
+    ['panic: no log\n', 'panic: no log\n', 'present'],
+    ['SIGSEGV\ncut', 'SIGSEGV\nappend', 'replaced'],
+    ['SIGSEGV\n', 'SIGFPE\n', 'replaced'],
+  ])
+    it(`says ${outcome ?? 'nothing'} of the crash ${JSON.stringify(stored)} after ${JSON.stringify(now)}`, async () => {
+      const [before, after] = [`crash: ${stored}`, `crash: ${now}`];
+      for (const result of [
+        await replayed(['stall', after], null, before),
+        await replayed(['stall'], after, before),
+      ]) {
+        assert.equal(result.outcome, outcome);
+        assert.equal(/as before|still there/.test(result.lines.join()), outcome === 'present');
+      }
     });
 });
 

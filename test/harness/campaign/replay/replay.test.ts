@@ -93,6 +93,44 @@ describe('a replay whose scenario passes', function () {
     assert.deepEqual([stopped.valid, triedIn(stopped)], ['unknown', ['scenario: 1']]);
   });
 
+  it('needs the profile only for the original seed', async () => {
+    const campaign = { ...oneSeed, model: 'crdt', bug: 'counter-not-durable', profile: 'crash', seeds: 20 };
+    const [failure] = (await simulate({ ...campaign, shrink: false, store: true, out: out() })).failures;
+    const replay = failure!.folder!;
+    for (const profile of ['removed', 'directed']) {
+      edit(replay, (stored) => ({
+        ...stored,
+        options: { ...stored.options, profile },
+        scenario: { ...stored.scenario, profile },
+      }));
+      const { hash } = readScenario(replay);
+      const again = await simulate({ replay, out: out() });
+      assert.deepEqual(
+        [again.replay?.outcome, readScenario(again.failures[0]!.folder!).hash],
+        ['present', hash],
+      );
+    }
+    edit(replay, (stored) => ({ ...stored, scenario: { ...stored.scenario, schedule: [] } }));
+    assert.deepEqual(triedIn(await simulate({ replay })), ['scenario: 1', 'timings: 21']);
+  });
+
+  it('is refused, without blaming Ordeal, if an edit names what the system lacks', async () => {
+    const stored = readScenario('test/harness/campaign/released/1.2.0-partition.json');
+    const entry = { id: 0, fault: 'kill', atMs: 1, durationMs: 9, params: {}, seed: '1' };
+    const op = { f: 'read', key: 'k', value: null, atUs: 1, thread: 0 };
+    const replay = join(out(), 'edited.json');
+    for (const [changes, message] of [
+      [{ schedule: [{ ...entry, fault: 'gentle' }] }, /"gentle"\. Correct schedule/],
+      [{ schedule: [{ ...entry, params: { nodes: ['n9'] } }] }, /n9.*Correct schedule/],
+      [{ operations: [op, { ...op, node: 'n9' }] }, /no node n9\. Correct operations\[1\]/],
+      [{ operations: [{ ...op, entry: 'n9' }] }, /no node n9\. Correct operations\[0\]/],
+      [{ operations: [{ ...op, f: 'cas', value: 1 }] }, /\[from, to\].*Correct operations\[0\]/],
+    ] as const) {
+      writeFileSync(replay, JSON.stringify({ ...stored, scenario: { ...stored.scenario, ...changes } }));
+      await assert.rejects(simulate({ replay, store: false }), { name: 'UsageError', message });
+    }
+  });
+
   it('takes its verdict from the same steps with final reads, if it reads nothing itself', async () => {
     const options = { model: 'crdt', faults: 'none', set: [], timeLimit: 1 };
     const scenario = {

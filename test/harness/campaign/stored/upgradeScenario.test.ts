@@ -40,6 +40,12 @@ describe('a failure that an earlier release stored', function () {
     assert.partialDeepStrictEqual(again, { version: 2, scenario: upgraded });
   });
 
+  it('leaves the rounds of a slow program the time that they had', () => {
+    const file = JSON.parse(readFileSync(`${released}/1.2.0-rounds.json`, 'utf8')) as object;
+    const options = { submission: 'slow', rules: '{"pace": {"failoverSeconds": 10}}', set: [], timeLimit: 8 };
+    assert.equal(upgradeScenario({ ...file, options }, 'a').scenario.timeLimitMs, 16 * 60_000 * 10);
+  });
+
   it('is refused by name if it is malformed', () => {
     const file = JSON.parse(readFileSync(`${released}/1.2.0-rounds.json`, 'utf8')) as { scenario: object };
     for (const [changes, cause] of [

@@ -31,6 +31,12 @@ describe('a scenario', function () {
     }
   });
 
+  it('is refused if its clients take no time, since its run might never end', () => {
+    const { scenario, ...file } = drawnBy('crash');
+    const world = { ...scenario.world, client: { minUs: 0, meanUs: 0, tailRatio: 0 } };
+    assert.throws(() => upgradeScenario({ ...file, scenario: { ...scenario, world } }, 'a'), /minUs/);
+  });
+
   it('keeps its run when every profile changes, whichever release stored it', () => {
     const released = globSync('test/harness/campaign/released/*-{partition,rounds,swarm}.json');
     const drawn = ['crash', 'slow', 'rounds'].map(drawnBy);
