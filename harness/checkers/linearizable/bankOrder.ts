@@ -32,14 +32,27 @@ interface Configuration {
 const configurationsMin = 200_000;
 const configurationsPerOperation = 40;
 
-/** What adds to a configuration's cost, beside its distance from the next read. They suit amounts of up to about ten. */
-const costs = { openTransfer: 2, completion: -1, read: -40 };
+/** What adds to a configuration's cost, beside its distance from the next read. The numbers suit amounts of up to about ten. */
+interface Tactic {
+  readonly openTransfer: number;
+  readonly completion: number;
+  readonly read: number;
+  /** Of the sets of open transfers that give the same balances, it keeps only the first. That reaches far more, but may miss an order. */
+  readonly merges: boolean;
+}
+
+/** Each finds orders that the other does not. */
+const tactics: readonly Tactic[] = [
+  { openTransfer: 4, completion: -0.1, read: -25, merges: true },
+  { openTransfer: 2, completion: -1, read: -40, merges: false },
+];
 
 export function findsBankOrder(history: History): boolean {
-  return new BankSearch(history).finds();
+  return tactics.some((tactic) => new BankSearch(history, tactic).finds());
 }
 
 class BankSearch {
+  private readonly tactic: Tactic;
   /** In order of completion. */
   private readonly steps: readonly Step[];
   /** In order of invocation. */
@@ -54,7 +67,8 @@ class BankSearch {
   private readonly priorities: Float64Array;
   private readonly heap: MinHeap;
 
-  constructor(history: History) {
+  constructor(history: History, tactic: Tactic) {
+    this.tactic = tactic;
     const rows = partsOf(history, bank).rowsOf(0);
     const { operations, events } = history;
     const all = Array.from(rows, (row): Step => {
@@ -90,7 +104,8 @@ class BankSearch {
       const [from, triesOpen] = this.queued[index]!;
       if (from.at === this.steps.length) return true;
       if (triesOpen) this.tryOpen(from);
-      else if (this.tryInFlight(from)) this.enqueue(from, true, this.priorities[index]! + costs.openTransfer);
+      else if (this.tryInFlight(from))
+        this.enqueue(from, true, this.priorities[index]! + this.tactic.openTransfer);
     }
     return false;
   }
@@ -122,17 +137,18 @@ class BankSearch {
   }
 
   private add(configuration: Configuration): void {
-    const { at, early, used, usedCount } = configuration;
-    const name = `${at} ${early.join()} ${used.toString(32)}`;
+    const { at, early, used, usedCount, state } = configuration;
+    const { tactic } = this;
+    const name = `${at} ${early.join()} ${[...state.values()].join()} ${tactic.merges ? '' : used}`;
     if (this.seen.has(name)) return;
     this.seen.add(name);
     const reads =
       this.readsBefore[at]! + early.filter((index) => this.steps[index]!.input.f === 'read').length;
-    const progress = costs.completion * (at + early.length) + costs.read * reads;
+    const progress = tactic.completion * (at + early.length) + tactic.read * reads;
     this.enqueue(
       configuration,
       false,
-      progress + costs.openTransfer * usedCount + this.distanceOf(configuration),
+      progress + tactic.openTransfer * usedCount + this.distanceOf(configuration),
     );
   }
 
