@@ -87,10 +87,12 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
   const { input, outcome } = evaluateProvenOrder(given, effort, withEvidence);
   const milliseconds = millisecondsSince(startedMs);
-  const isAsked = effort.strongest === 'asked' || input.plan.levels.includes('no-lost-writes');
   const hints = [
     ...singleNodeWarnings(outcome.checkers.get('convergence')),
-    ...(isAsked ? conflictWarnings(outcome.checkers.get('no-lost-writes'), undefined) : []),
+    // It is among the levels that held, but does not decide the verdict.
+    ...(effort.strongest === 'asked'
+      ? conflictWarnings(outcome.checkers.get('no-lost-writes'), input.options.mapping.writeOrder)
+      : []),
   ].map((hint) => phrase`${input.recording.source.path}: ${hint}`);
   return checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
 }

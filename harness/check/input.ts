@@ -45,7 +45,7 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   const custom = customInputOf(recording, options);
   if (custom !== undefined) return custom;
   const { path, file, format, run } = recording.source;
-  const { initial, nulls = [], operations, spec: given } = options.mapping;
+  const { initial, nulls = [], operations, spec: given, writeOrder } = options.mapping;
   const recorded = withKeys(recording, renamed(recording.history, recording.mapped ? undefined : operations));
   const name = given ?? run?.workload.spec;
   const named = name === undefined ? counterIn(recorded) : choose('spec', specs, name);
@@ -79,7 +79,11 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   }
 
   const isAlias = initial !== undefined && isNullAlias(history, spec, initial);
-  const subject = { spec, ...(initial === undefined || isAlias ? {} : { initial }) };
+  const subject = {
+    spec,
+    ...(initial === undefined || isAlias ? {} : { initial }),
+    ...(writeOrder && { writeOrder }),
+  };
   const plan = planFor(recording, options, subject, final !== undefined);
   // Some checks that always run compare times, which proves nothing if the clients' clocks differ.
   const isSkewed =

@@ -193,6 +193,18 @@ export function* initialStates(input: CheckInput, valid: boolean): Iterable<Alte
   }
 }
 
+/** In a leaderless store, an acknowledged write may lose to an earlier one. With a leader or a log, it is then lost. */
+export function* writeOrders(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  const { spec, options, plan } = input;
+  const isOpen = options.mapping.writeOrder === undefined && spec.accesses !== undefined;
+  if (!valid || !isOpen || !plan.levels.includes('no-lost-writes')) return;
+  const [log, merged] = [mappingFlag({ writeOrder: 'log' }), mappingFlag({ writeOrder: 'merged' })];
+  yield {
+    choice: message('check.write-order', { log, merged }),
+    apply: remapped(input, { writeOrder: 'log' }),
+  };
+}
+
 /** A value that is read before its write starts suggests that the clients' wall clocks differ. */
 export function* clockSkew(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const {

@@ -22,6 +22,7 @@ import {
   missingOperations,
   nullTokens,
   statusColumns,
+  writeOrders,
   type Alternatives,
 } from './alternatives.ts';
 import { expiringKeys, nilReads } from './emptyReads.ts';
@@ -45,6 +46,7 @@ const kinds: readonly Alternatives[] = [
   nilReads,
   expiringKeys,
   uncertainOutcomes,
+  writeOrders,
   clockSkew,
 ];
 

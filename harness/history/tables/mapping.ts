@@ -1,5 +1,6 @@
 /** Describes how to read a file (contract/schemas/mapping.schema.json). Omitted fields are inferred. */
 import type { Json } from '../../base/json.ts';
+import type { WriteOrder } from '../../contract/claim.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { partNames } from '../parts.ts';
@@ -27,6 +28,8 @@ export interface Mapping {
   /** The initial state of every key. */
   readonly initial?: Json;
   readonly spec?: string;
+  /** Whether an acknowledged write may lose to one that ended before it started (`merged`) or not (`log`). */
+  readonly writeOrder?: WriteOrder;
 }
 
 /** A table with a mapping that is complete enough to read its rows. */

@@ -79,6 +79,30 @@ describe('doubt about a file', () => {
     assert.deepEqual([reads('y'), reads('x')], ['unknown', false]);
   });
 
+  it('asks for the order of writes if an earlier write wins', () => {
+    const ending = (last: number, options?: CheckFileOptions): CheckRow =>
+      rowOf(
+        'a.csv',
+        [
+          'client,op,value,start,end',
+          'a,write,1,1,2',
+          'b,write,2,3,4',
+          `c,read,${last},5,6`,
+          `c,read,${last},7,8`,
+        ],
+        {
+          guarantee: 'no-lost-writes',
+          ...options,
+        },
+      );
+    assert.match(ending(1).reasons.join(), /"writeOrder":"merged"[^]*the other way, it is invalid/);
+    const stated = (['merged', 'log'] as const).map((writeOrder) => ending(1, { mapping: { writeOrder } }));
+    assert.deepEqual(
+      [ending(2), ...stated].map(({ valid }) => valid),
+      [true, true, false],
+    );
+  });
+
   it('gives no verdict if a line that may be an operation was skipped', () => {
     const events = [':invoke :write 1', ':ok :write 1', ':invoke :read nil', ':ok :read 1'];
     const log = events.map((event) => `INFO  jepsen.util - 0 ${event}`);

@@ -239,6 +239,12 @@ export const checkMessages = {
     es: ({ path }) =>
       `${path}: los registros empiezan en 0, porque una lectura devolvió 0 antes de que se escribiera 0`,
   }),
+  'check.write-order': entry<Texts<'log' | 'merged'>>({
+    en: ({ log, merged }) =>
+      `only a leaderless system may let an acknowledged write lose to an earlier one; if this is one, pass ${merged}; if it has a leader or a single log, pass ${log}`,
+    es: ({ log, merged }) =>
+      `solo un sistema sin líder puede dejar que una escritura confirmada pierda frente a otra anterior; si es el caso, usa ${merged}; si tiene un líder o un único log, usa ${log}`,
+  }),
   'check.nil-reads': entry({
     en: () =>
       'reads that returned nil were ignored, as in Knossos; if nil means that the key was empty, pass --nil-read value; if it says nothing, pass --nil-read unknown',

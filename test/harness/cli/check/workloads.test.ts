@@ -70,13 +70,15 @@ describe('check on the workloads of Maelstrom and Jepsen', () => {
     assert.throws(() => verdict(history), /read was invoked with "?a"?, but takes no argument/);
   });
 
-  it('states what no-lost-writes assumes only if that guarantee matters', () => {
+  it('asks for the order of writes only if no-lost-writes matters', () => {
     const stale = store('test', {
       'history.edn': ok(0, 'write', '1') + ok(1, 'write', '2') + ok(2, 'read', 'nil', '1'),
     });
-    const warns = (guarantee: string): boolean =>
-      /leaderless/.test(checkFile(stale, { guarantee }).row.warnings.join());
-    assert.deepEqual([warns('linearizable'), warns('no-lost-writes')], [false, true]);
+    const asks = (guarantee: string): boolean => {
+      const { warnings, reasons } = checkFile(stale, { guarantee }).row;
+      return /leaderless/.test([...warnings, ...reasons].join());
+    };
+    assert.deepEqual([asks('linearizable'), asks('no-lost-writes')], [false, true]);
   });
 
   describe('broadcast', () => {
