@@ -4,7 +4,15 @@ import { isBuiltin } from 'node:module';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
-import type { BuildFailure, BuildOptions, Loader, Metafile, Plugin, PluginBuild } from 'esbuild';
+import type {
+  BuildFailure,
+  BuildOptions,
+  Loader,
+  Metafile,
+  OnLoadResult,
+  Plugin,
+  PluginBuild,
+} from 'esbuild';
 import { despiteHangUp } from '../../build/hangUp.js';
 import type { ProgramError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
@@ -13,6 +21,7 @@ import { loadFailure } from '../loadFailure.ts';
 import { Unsupported } from '../machine.ts';
 import type { CommonJs, Require } from './commonJs.ts';
 import { loadRealHandle } from './fs.ts';
+import { nodeResolution, sourceOf, startError, withNodeDefaults } from './nodeLoader.ts';
 import { packageFolders } from './packageFiles.ts';
 import { lineBreaksOf, saysStrict, splitSloppyFiles, withOwnDirectives } from './sloppyFiles.ts';
 import { bundleName, ProbedCode } from './source/probedCode.ts';
@@ -41,6 +50,8 @@ interface BundleOptions {
   readonly exports?: Exports;
   /** Whether its own files record the statements that run. Default: those of a program do. */
   readonly isProbed?: boolean;
+  /** Whether Node's own rules apply, and not those of tsx. */
+  readonly isPlainNode?: boolean;
 }
 
 /** Builds share one esbuild process. Stopping it would leave the others waiting for ever. */
@@ -54,7 +65,7 @@ export const exportsModule = 'ordeal:exports';
  */
 export async function bundle(
   entry: string,
-  { isLibrary = false, isProbed = !isLibrary, exports = 'default' }: BundleOptions = {},
+  { isLibrary = false, isProbed = !isLibrary, exports = 'default', isPlainNode = false }: BundleOptions = {},
 ): Promise<Bundle> {
   await loadRealHandle();
   // An installation may lack this optional package, which programs in other languages do not need.
@@ -79,7 +90,8 @@ export async function bundle(
     // A context cannot import, so a computed `import()` becomes a `require`.
     supported: { 'dynamic-import': false },
     ...{ ignoreAnnotations: true, keepNames: true, metafile: true },
-    plugins: [builtIns(folder, rejected, isLibrary), fileIdentity(entry)],
+    ...(isPlainNode && nodeResolution),
+    plugins: [builtIns(folder, rejected, isLibrary), fileIdentity(entry, isPlainNode)],
   } satisfies BuildOptions;
   building++;
   const { outputFiles, metafile } = await despiteHangUp(() => esbuild.build(options))
@@ -88,6 +100,8 @@ export async function bundle(
     })
     .finally(() => void (--building === 0 && esbuild.stop()));
   if (rejected[0] !== undefined) throw new Unsupported(rejected[0]);
+  const refusal = isPlainNode ? await startError(folder, metafile) : undefined;
+  if (refusal !== undefined) throw compileError({ message: refusal.replaceAll(`${folder}/`, '') });
   const [map = '', code = ''] = ['.map', '.js'].map(
     (extension) => outputFiles.find(({ path }) => path.endsWith(extension))?.text,
   );
@@ -97,10 +111,10 @@ export async function bundle(
   const entryFormat = metafile.inputs[relative(folder, entry)]?.format;
   const files = Object.keys(metafile.inputs).map((path) => resolve(folder, path));
   return {
-    script: scriptOf(withCallableNamespaces(probed.text), entry, metafile),
+    script: scriptOf(probed.text, entry, metafile, isPlainNode),
     probed,
     packages: packageFolders(files, entry),
-    isModule: /\.m[jt]s$/.test(entry) || (entry.endsWith('.js') && entryFormat === 'esm'),
+    isModule: /\.m[jt]s$/.test(entry) || ((isPlainNode || entry.endsWith('.js')) && entryFormat === 'esm'),
     namesOrdeal: /["`]ordeal["`]/.test(code),
     framesIn: (stack) => framesIn(stack, probed),
   };
@@ -112,10 +126,11 @@ function libraryStub(entry: string, exports: Exports): string {
   return `import exported from ${path}; __builtIn('${exportsModule}')(exported.default ?? exported);`;
 }
 
-function scriptOf(built: string, entry: string, { inputs }: Metafile): Script {
+function scriptOf(text: string, entry: string, { inputs }: Metafile, isPlainNode: boolean): Script {
+  const built = isPlainNode ? withNodeDefaults(text) : withCallableNamespaces(text);
   const files = Object.entries(inputs).filter(([path]) => !/^(node:|<stdin>)|\.json$/.test(path));
   const isStrictFile = (path: string): boolean =>
-    /\.[cm]?tsx?$/.test(path) ||
+    (!isPlainNode && /\.[cm]?tsx?$/.test(path)) ||
     saysStrict(orElse(() => readFileSync(resolve(dirname(entry), path), 'utf8'), ''));
   const code = withOwnDirectives(withGuestModules(built, entry, inputs), isStrictFile);
   // Files without exports are not wrapped. They share one scope with the ES modules, and may assign to undeclared variables.
@@ -190,44 +205,74 @@ function builtIns(folder: string, rejected: string[], isLibrary: boolean): Plugi
 /**
  * Bundling erases file identity, so each file gets constants for its own path and for whether it is the entry point.
  */
-function fileIdentity(entry: string): Plugin {
+function fileIdentity(entry: string, isPlainNode: boolean): Plugin {
   const setup = (build: PluginBuild): void =>
-    build.onLoad({ filter: /./, namespace: 'file' }, async ({ path }) => {
+    build.onLoad({ filter: /./, namespace: 'file' }, ({ path }) => {
       if (path.endsWith('.json')) return undefined;
       if (path.endsWith('.node'))
         return { contents: `module.exports = __modules.unsupported(${JSON.stringify(basename(path))});` };
-      const text = readFileSync(path, 'utf8');
-      const loader: Loader = /^\.[cm]?ts$/.test(extname(path)) ? 'ts' : 'js';
-      if (!/__dirname|__filename|import\.meta|require\.main|module\.(parent|filename|path)\b/.test(text))
-        return { contents: text, loader };
-      const [file, directory] = [JSON.stringify(path), JSON.stringify(dirname(path))];
-      const meta = {
-        url: pathToFileURL(path).href,
-        filename: path,
-        dirname: dirname(path),
-        main: path === entry,
-      };
-      const define = {
-        __filename: file,
-        __dirname: directory,
-        'import.meta': JSON.stringify(meta),
-        'import.meta.resolve': '__modules.resolveImport',
-        'require.main': path === entry ? 'module' : '__main',
-        'require.main.filename': JSON.stringify(entry),
-        'require.main.path': JSON.stringify(dirname(entry)),
-        'module.parent': path === entry ? 'null' : '__main',
-        'module.filename': file,
-        'module.path': directory,
-      };
-      // Unlike a transform, a build reads tsconfig.json, which determines the semantics of class fields and
-      // decorators.
-      const { outputFiles } = await build.esbuild.build({
-        ...{ entryPoints: [path], outfile: `${path}.js`, loader: { [extname(path)]: loader }, define },
-        ...{ write: false, sourcemap: 'inline', logLevel: 'silent' },
-      });
-      return { contents: outputFiles?.[0]?.text ?? '', loader: 'js' };
+      return (isPlainNode ? loadAsNode : loadAsRunner)(build, path, entry);
     });
   return { name: 'file-identity', setup };
+}
+
+const usesIdentity = /__dirname|__filename|import\.meta|require\.main|module\.(parent|filename|path)\b/;
+
+async function loadAsNode({ esbuild }: PluginBuild, path: string, entry: string): Promise<OnLoadResult> {
+  try {
+    const { text, isModule } = sourceOf(path);
+    if (!(isModule ? /import\.meta|\brequire\b/ : usesIdentity).test(text)) return { contents: text };
+    // An ES module has no `require`. Under another name, the bundler leaves it undefined.
+    const define = isModule ? { ...metaOf(path, entry), require: 'require$' } : identityOf(path, entry);
+    const { code } = await esbuild.transform(text, {
+      define,
+      sourcemap: 'inline',
+      sourcefile: basename(path),
+    });
+    return { contents: code };
+  } catch (error) {
+    const { errors, message: text, stack = '' } = error as BuildFailure;
+    const line = errors?.[0]?.location?.line ?? Number(/^.*:(\d+)\n/.exec(stack)?.[1] ?? 1);
+    return { errors: [{ text: errors?.[0]?.text ?? text, location: { file: path, line } }] };
+  }
+}
+
+async function loadAsRunner({ esbuild }: PluginBuild, path: string, entry: string): Promise<OnLoadResult> {
+  const text = readFileSync(path, 'utf8');
+  const loader: Loader = /^\.[cm]?ts$/.test(extname(path)) ? 'ts' : 'js';
+  if (!usesIdentity.test(text)) return { contents: text, loader };
+  const define = { ...metaOf(path, entry), ...identityOf(path, entry) };
+  // Unlike a transform, a build reads tsconfig.json, which determines the semantics of class fields and
+  // decorators.
+  const { outputFiles } = await esbuild.build({
+    ...{ entryPoints: [path], outfile: `${path}.js`, loader: { [extname(path)]: loader }, define },
+    ...{ write: false, sourcemap: 'inline', logLevel: 'silent' },
+  });
+  return { contents: outputFiles?.[0]?.text ?? '' };
+}
+
+function metaOf(path: string, entry: string): Record<string, string> {
+  const meta = {
+    url: pathToFileURL(path).href,
+    filename: path,
+    dirname: dirname(path),
+    main: path === entry,
+  };
+  return { 'import.meta': JSON.stringify(meta), 'import.meta.resolve': '__modules.resolveImport' };
+}
+
+function identityOf(path: string, entry: string): Record<string, string> {
+  const [file, directory] = [JSON.stringify(path), JSON.stringify(dirname(path))];
+  return {
+    __filename: file,
+    __dirname: directory,
+    'require.main': path === entry ? 'module' : '__main',
+    'require.main.filename': JSON.stringify(entry),
+    'require.main.path': JSON.stringify(dirname(entry)),
+    'module.parent': path === entry ? 'null' : '__main',
+    'module.filename': file,
+    'module.path': directory,
+  };
 }
 
 function compileError({ errors = [], message: complaint }: Partial<BuildFailure>): ProgramError {

@@ -1,6 +1,7 @@
-/** Virtual clocks and timers: `Date`, `performance`, `process.hrtime`, `node:timers` and `AbortSignal.timeout`. */
+/** Virtual clocks and timers: `Date`, `Temporal.Now`, `performance`, `process.hrtime`, `node:timers` and `AbortSignal.timeout`. */
 import { promisify } from 'node:util';
 import type { Machine } from '../machine.ts';
+import { allowType, isUint32, requireType } from './arguments.ts';
 import type { Global } from './realm.ts';
 import { guard, guardAs } from './unsupported.ts';
 
@@ -8,6 +9,7 @@ type Callback = (...args: unknown[]) => void;
 
 /** The duration of an event loop turn. It is not zero, so that a loop of immediates lets time pass. */
 const immediateUs = 20;
+const immediately = Symbol('immediately');
 /**
  * After this many reads at one instant, the program is busy-waiting on the clock, and each further read advances it.
  */
@@ -54,27 +56,28 @@ export class Clocks {
   };
 
   readonly hrtime = Object.assign(
-    ([seconds, nanoseconds] = [0, 0]): number[] => {
-      const ns = this.readNs() - seconds * 1e9 - nanoseconds;
-      return [Math.floor(ns / 1e9), ns % 1e9];
+    (since?: [number, number]): number[] => {
+      // Node's own function checks the argument.
+      if (since !== undefined) process.hrtime(since);
+      const ns = this.readNs() - (since ? since[0] * 1e9 + since[1] : 0);
+      return [Math.floor(ns / 1e9), ((ns % 1e9) + 1e9) % 1e9];
     },
     { bigint: (): bigint => BigInt(this.readNs()) },
   );
 
   readonly clear = (timer: unknown): void =>
-    void (timer instanceof Timer ? timer : this.numbered[Number(timer) - 1])?.close();
+    void (timer instanceof Timer ? timer : this.numbered[isId(timer) ? Number(timer) - 1 : -1])?.close();
 
   readonly promises = {
     setTimeout: (ms?: number, value?: unknown, options?: Abortable): Promise<unknown> =>
-      this.sleep(this.usOf(ms), value, options),
+      this.sleep(ms, value, options),
     setImmediate: (value?: unknown, options?: Abortable): Promise<unknown> =>
-      this.sleep(immediateUs, value, options),
+      this.sleep(immediately, value, options),
     setInterval: (ms?: number, value?: unknown, options?: Abortable): AsyncGenerator =>
       this.every(ms, value, options),
     scheduler: {
-      wait: (ms: number, options?: Abortable): Promise<unknown> =>
-        this.sleep(this.usOf(ms), undefined, options),
-      yield: (): Promise<unknown> => this.sleep(immediateUs),
+      wait: (ms: number, options?: Abortable): Promise<unknown> => this.sleep(ms, undefined, options),
+      yield: (): Promise<unknown> => this.sleep(immediately),
     },
   };
 
@@ -104,6 +107,8 @@ export class Clocks {
     });
     date.prototype.constructor = date;
     const timeout = (ms: number): AbortSignal => {
+      // Node's own function throws for these.
+      if (typeof ms !== 'number' || !isUint32(ms)) return AbortSignal.timeout(ms);
       const controller = new AbortController();
       const message = 'The operation was aborted due to timeout';
       timers.setTimeout(() => controller.abort(new DOMException(message, 'TimeoutError')), ms);
@@ -127,12 +132,31 @@ export class Clocks {
         performance,
       ),
     });
-    for (const name of ['wait', 'waitAsync'])
-      Object.assign(global.Atomics, { [name]: () => this.machine.unsupported(`Atomics.${name}`) });
+    this.installTemporal(global);
+    formatNowAs(global.Intl.DateTimeFormat.prototype, now);
+  }
+
+  private installTemporal(global: Global): void {
+    const temporal = global['Temporal'] as Temporal | undefined;
+    // Node can be built without it.
+    if (temporal === undefined) return;
+    const { Now, Instant } = temporal;
+    const instant = (): Instant => {
+      const offsetUs = Math.round(this.machine.wallMs() * 1000 - this.machine.monotonicUs());
+      return new Instant(BigInt(offsetUs) * 1000n + BigInt(this.readNs()));
+    };
+    const zoned = (zone: unknown = Now.timeZoneId()): Zoned => instant().toZonedDateTimeISO(zone);
+    Object.assign(Now, {
+      instant,
+      zonedDateTimeISO: zoned,
+      plainDateTimeISO: (zone: unknown) => zoned(zone).toPlainDateTime(),
+      plainDateISO: (zone: unknown) => zoned(zone).toPlainDate(),
+      plainTimeISO: (zone: unknown) => zoned(zone).toPlainTime(),
+    });
   }
 
   private start(run: Callback, args: unknown[], delayUs: number, repeats = false): Timer {
-    if (typeof run !== 'function') throw new TypeError('The "callback" argument must be of type function');
+    requireType('callback', run, 'function');
     return new Timer({
       machine: this.machine,
       numbered: this.numbered,
@@ -145,16 +169,22 @@ export class Clocks {
 
   /** Node treats a delay that is out of range as 1 ms. */
   private usOf(ms: unknown): number {
-    const given = Number(ms);
+    // Unlike `Number`, this throws for a BigInt.
+    const given = (ms as number) * 1;
     return (given >= 1 && given < 2 ** 31 ? Math.floor(given) : 1) * 1000 + this.lateUs;
   }
 
-  private sleep(delayUs: number, value?: unknown, { signal }: Abortable = {}): Promise<unknown> {
+  private sleep(ms: unknown, value?: unknown, options: Abortable = {}): Promise<unknown> {
     return new Promise((resolve, reject) => {
+      if (ms !== immediately) allowType('delay', ms, 'number');
+      requireType('options', options, 'object');
+      const { signal, ref } = options;
+      allowType('options.signal', signal, 'AbortSignal');
+      allowType('options.ref', ref, 'boolean');
       const abort = (): void => reject(abortError(signal));
       if (signal?.aborted) return abort();
       signal?.addEventListener('abort', abort);
-      this.machine.schedule(delayUs, () => {
+      this.machine.schedule(ms === immediately ? immediateUs : this.usOf(ms), () => {
         signal?.removeEventListener('abort', abort);
         resolve(value);
       });
@@ -162,13 +192,41 @@ export class Clocks {
   }
 
   private async *every(ms: unknown, value: unknown, options?: Abortable): AsyncGenerator {
-    for (;;) yield await this.sleep(this.usOf(ms), value, options);
+    for (;;) yield await this.sleep(ms, value, options);
   }
 }
 
 interface Abortable {
   readonly signal?: AbortSignal;
+  readonly ref?: boolean;
 }
+
+type Zoned = Readonly<Record<`toPlain${'DateTime' | 'Date' | 'Time'}`, () => unknown>>;
+
+interface Instant {
+  toZonedDateTimeISO(zone: unknown): Zoned;
+}
+
+interface Temporal {
+  readonly Now: { timeZoneId(): string };
+  readonly Instant: new (epochNs: bigint) => Instant;
+}
+
+/** Without an argument, these two methods format the present. */
+function formatNowAs(prototype: Intl.DateTimeFormat, now: () => number): void {
+  const { format, formatToParts } = Object.getOwnPropertyDescriptors(prototype);
+  Object.defineProperty(prototype, 'format', {
+    get(this: Intl.DateTimeFormat) {
+      const bound = format.get!.call(this);
+      return (date = now()) => bound(date);
+    },
+  });
+  prototype.formatToParts = function (date = now()) {
+    return formatToParts.value!.call(this, date);
+  };
+}
+
+const isId = (value: unknown): boolean => typeof value === 'number' || typeof value === 'string';
 
 export function abortError(signal: AbortSignal | undefined): Error {
   const error = new Error('The operation was aborted', { cause: signal?.reason });
@@ -189,6 +247,7 @@ class Timer {
   /** The scheduler cannot cancel, so an event for an earlier round does nothing. */
   #round = 0;
   #isClosed = false;
+  #hasRef = true;
   #number: number | undefined;
 
   static {
@@ -218,15 +277,17 @@ class Timer {
 
   /** A simulated process never exits for lack of work, so references do not matter. */
   ref(): this {
+    this.#hasRef = true;
     return this;
   }
 
   unref(): this {
+    this.#hasRef = false;
     return this;
   }
 
   hasRef(): boolean {
-    return true;
+    return this.#hasRef;
   }
 
   [Symbol.dispose](): void {

@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { EventEmitter } from 'node:events';
 import type { Machine } from '../machine.ts';
 import { Clocks } from './clocks.ts';
+import { refuseFor, stopRefusingFor } from './closedList.ts';
 import { CommonJs } from './commonJs.ts';
 import { userId } from './fileStats.ts';
 import { createModule, type ModuleParts } from './modules.ts';
@@ -59,7 +60,8 @@ export class Environment implements ModuleParts {
     this.process = this.createProcess();
     this.commonJs = new CommonJs(this);
     this.clocks.install(global);
-    compileAtOnce(global, machine);
+    compileAtOnce(global);
+    neverCollect(global);
     const prng = machine.prng.fork('Math.random');
     global.Math.random = () => prng.next() + prng.next() / 2 ** 32;
     Object.assign(global, { process: this.process, console: this.stdio.console });
@@ -81,12 +83,14 @@ export class Environment implements ModuleParts {
   /** Call before each step, so that the guest sees its own changes to Node's classes, and no others. */
   enter(): void {
     this.shared.enter();
+    refuseFor(this.machine);
     this.tracer.enter();
   }
 
   /** Must be called when the guest has ended, or it stays in memory. */
   release(): void {
     this.shared.release();
+    stopRefusingFor(this.machine);
     this.tracer.end();
     this.network.release();
   }
@@ -159,7 +163,7 @@ interface Wasm {
 }
 
 /** V8 would compile WebAssembly on another thread, and finish at a real time. */
-function compileAtOnce(global: Global, machine: Machine): void {
+function compileAtOnce(global: Global): void {
   const wasm = Reflect.get(global, 'WebAssembly') as Wasm;
   const later = (compute: () => unknown): Promise<unknown> => global.Promise.resolve().then(compute);
   Object.assign(wasm, {
@@ -170,7 +174,18 @@ function compileAtOnce(global: Global, machine: Machine): void {
         const module = new wasm.Module(source);
         return { module, instance: new wasm.Instance(module, imports) };
       }),
-    compileStreaming: unsupportedValue(machine, 'WebAssembly.compileStreaming'),
-    instantiateStreaming: unsupportedValue(machine, 'WebAssembly.instantiateStreaming'),
   });
+}
+
+/** When garbage is collected is a matter of chance, and JavaScript allows that it never is. */
+function neverCollect(global: Global): void {
+  const targets = new WeakMap<object, WeakKey>();
+  global.WeakRef = new Proxy(global.WeakRef, {
+    construct(Weak, [target]: [WeakKey], subclass) {
+      const reference = Reflect.construct(Weak, [target], subclass) as object;
+      targets.set(reference, target);
+      return reference;
+    },
+  });
+  global.FinalizationRegistry.prototype.register = () => undefined;
 }

@@ -58,11 +58,11 @@ export class Stats {
     );
   }
 
-  constructor(path: string, entry: Entry, machine: Machine, { bigint = false }: StatOptions = {}) {
+  constructor(path: string, entry: Entry, machine: Machine, options?: StatOptions) {
     this.#machine = machine;
     this.#isFile = entry !== 'directory';
     for (const [name, value] of Object.entries(numbersOf(path, entry, machine.files())))
-      Reflect.set(this, name, bigint ? BigInt(value) : value);
+      Reflect.set(this, name, options?.bigint === true ? BigInt(value) : value);
   }
 
   isFile(): boolean {

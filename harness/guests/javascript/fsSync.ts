@@ -1,13 +1,15 @@
 /** The synchronous functions of `node:fs`, on a node's virtual files. fs.ts derives the other forms from these. */
 import { constants } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { constants as system } from 'node:os';
+import { dirname, join, resolve, sep } from 'node:path';
+import { orElse } from '../../base/orElse.ts';
 import { message } from '../../contract/messages/index.ts';
 import { FileMeter } from '../fileLimits.ts';
 import { VirtualFile, type Entry } from '../files.ts';
 import type { Machine } from '../machine.ts';
 import { direntOf, Stats, userId, type StatOptions } from './fileStats.ts';
-import { refuseOptions } from './unsupported.ts';
+import { pathOf } from './fsArguments.ts';
+import { refuseArguments } from './unsupported.ts';
 
 type Path = string | Buffer | URL;
 type Data = string | NodeJS.ArrayBufferView;
@@ -38,12 +40,13 @@ const errorTexts = {
   EISDIR: 'illegal operation on a directory',
   ENOTDIR: 'not a directory',
   ENOTEMPTY: 'directory not empty',
+  EACCES: 'permission denied',
   EBADF: 'bad file descriptor',
 } as const;
 
 function fail(code: keyof typeof errorTexts, syscall: string, path?: string): never {
   const message = `${code}: ${errorTexts[code]}, ${syscall}${path === undefined ? '' : ` '${path}'`}`;
-  throw Object.assign(new Error(message), { code, syscall, path });
+  throw Object.assign(new Error(message), { errno: -system.errno[code], code, syscall, path });
 }
 
 function flagsOf(text: string): number {
@@ -57,10 +60,10 @@ const optionsOf = (options: Options | undefined): Exclude<Options, string | null
 
 const bytesOf = (data: Data, encoding?: BufferEncoding | null): Buffer =>
   typeof data === 'string'
-    ? Buffer.from(data, encoding ?? 'utf8')
+    ? Buffer.from(data, Buffer.isEncoding(encoding!) ? encoding : 'utf8')
     : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
 
-/** Each method is the function of the same name plus `Sync`. Methods are bound by fs.ts. */
+/** Each method is the function of the same name plus `Sync`. fs.ts binds them, and has their arguments checked. */
 export class SyncFs {
   readonly #machine: Machine;
   readonly #open = new Map<number, OpenFile>();
@@ -73,17 +76,18 @@ export class SyncFs {
 
   open(given: Path, mode: string | number | null = 'r', permitted?: unknown): number {
     const flags = typeof mode === 'number' ? mode : flagsOf(mode ?? 'r');
-    const path = this.#resolve(given);
+    if (flags < 0) refuseArguments(this.#machine, 'fs.open');
+    const path = this.#resolve(given, 'open');
     if (/^\/(dev|proc)\//.test(path)) this.#machine.unsupported(`opening ${path}`);
     let entry = this.#machine.files().get(path);
     if (entry !== null && flags & O_EXCL) fail('EEXIST', 'open', path);
     if (entry === null && flags & O_CREAT) {
       this.#create(path, (entry = new VirtualFile()), 'open');
-      if (permitted) entry.mode = bitsOf(permitted) & ~umask;
+      if (permitted !== undefined && permitted !== null) entry.mode = bitsOf(permitted) & ~umask;
     }
     if (entry === null && this.#machine.files().hides(path))
       this.#machine.unsupported(message('read-outside', { path }).text);
-    if (entry === null) fail('ENOENT', 'open', path);
+    if (entry === null) this.#failAsMissing(path, 'open');
     if (entry === 'directory' && flags & (O_WRONLY | O_RDWR)) fail('EISDIR', 'open', path);
     if (entry !== 'directory' && flags & O_TRUNC) entry.truncate(0);
     this.#open.set(++this.#lastFd, { path, entry, flags, position: 0 });
@@ -95,7 +99,13 @@ export class SyncFs {
   }
 
   read(fd: number, view: NodeJS.ArrayBufferView, ...rest: unknown[]): number {
-    const { buffer, position } = rangeOf(view, rest);
+    const [offset, length, at] = rangeOf(rest);
+    const buffer = partOf(
+      view,
+      offset,
+      length === undefined && typeof rest[0] !== 'number' ? null : length! | 0,
+    );
+    const position = positionOf(typeof at === 'bigint' ? Number(at) : at);
     const [open, { content }] = this.#file(fd, 'read');
     const from = position ?? open.position;
     const count = from >= content.length ? 0 : content.copy(buffer, 0, from);
@@ -104,10 +114,9 @@ export class SyncFs {
   }
 
   write(fd: number, data: Data, ...rest: unknown[]): number {
-    const { buffer, position } =
-      typeof data === 'string'
-        ? rangeOf(bytesOf(data, rest[1] as BufferEncoding), [0, null, rest[0]])
-        : rangeOf(data, rest);
+    const [offset, length, given] = typeof data === 'string' ? [0, null, rest[0]] : rangeOf(rest);
+    const buffer = partOf(bytesOf(data, rest[1] as BufferEncoding), offset, length);
+    const position = positionOf(given);
     if (fd === 1 || fd === 2) {
       this.#machine.write(fd === 1 ? 'stdout' : 'stderr', buffer.toString());
       return buffer.length;
@@ -147,7 +156,7 @@ export class SyncFs {
   ftruncate(fd: number, size = 0): void {
     const [{ path }, file] = this.#file(fd, 'ftruncate');
     this.#requireRoom(path, file, size);
-    file.truncate(size);
+    file.truncate(Math.max(0, size));
   }
 
   fstat(fd: number, options?: StatOptions): object {
@@ -167,10 +176,10 @@ export class SyncFs {
   }
 
   writeFile(target: Path | number, data: Data, options?: Options): void {
-    const { encoding, flag = 'w', flush, mode } = optionsOf(options);
+    const { encoding, flag, flush, mode } = optionsOf(options);
     this.#using(
       target,
-      flag,
+      flag || 'w',
       (fd) => {
         this.write(fd, bytesOf(data, encoding));
         if (flush === true) this.fsync(fd);
@@ -180,7 +189,7 @@ export class SyncFs {
   }
 
   appendFile(target: Path | number, data: Data, options?: Options): void {
-    this.writeFile(target, data, { flag: 'a', ...optionsOf(options) });
+    this.writeFile(target, data, { ...optionsOf(options), flag: optionsOf(options).flag || 'a' });
   }
 
   copyFile(from: Path, to: Path, mode = 0): void {
@@ -191,8 +200,10 @@ export class SyncFs {
     this.#using(path, 'r+', (fd) => this.ftruncate(fd, size));
   }
 
-  access(path: Path): void {
-    this.#existing(path, 'access');
+  access(given: Path, mode = 0): void {
+    const [path, entry] = this.#existing(given, 'access');
+    if (mode & constants.X_OK && entry !== 'directory' && !((entry.mode ?? 0o644) & 0o100))
+      fail('EACCES', 'access', path);
   }
 
   chmod(path: Path, mode: unknown): void {
@@ -208,16 +219,18 @@ export class SyncFs {
     if (ids.some((id) => id !== userId && id !== -1)) this.#machine.unsupported(message('chown').text);
   }
 
-  exists(path: Path): boolean {
-    return Boolean(path) && this.#machine.files().get(this.#resolve(path)) !== null;
+  exists(given: Path): boolean {
+    const path = orElse(() => pathOf(given), null);
+    const entry = path ? this.#machine.files().get(this.#resolve(`${path}/.`, 'access')) : null;
+    return entry === 'directory' || (entry !== null && !path!.endsWith('/'));
   }
 
   realpath(path: Path, options?: NameOptions): string | Buffer {
-    return encodeName(this.#existing(path, 'realpath')[0], options);
+    return encodeName(this.#existing((pathOf(path) ?? String(path)) || '.', 'realpath')[0], options);
   }
 
   stat(path: Path, options?: StatOptions): object | undefined {
-    if (options?.throwIfNoEntry === false && !this.exists(path)) return undefined;
+    if (options?.throwIfNoEntry === false && this.#isAbsent(path)) return undefined;
     return new Stats(...this.#existing(path, 'stat'), this.#machine, options);
   }
 
@@ -237,21 +250,27 @@ export class SyncFs {
     );
   }
 
-  mkdir(given: Path, options?: { recursive?: boolean }): void {
-    const path = this.#resolve(given);
+  mkdir(given: Path, options?: { recursive?: boolean }): string | undefined {
+    const path = this.#resolve(given, 'mkdir');
     const entry = this.#machine.files().get(path);
     if (entry !== null && (entry !== 'directory' || options?.recursive !== true))
       fail('EEXIST', 'mkdir', path);
-    if (options?.recursive === true) this.#machine.files().makeDirectories(path);
-    else this.#create(path, 'directory', 'mkdir');
+    if (options?.recursive !== true) this.#create(path, 'directory', 'mkdir');
+    if (options?.recursive !== true || entry !== null) return undefined;
+    const first = this.#firstMissing(path, 'mkdir');
+    this.#machine.files().makeDirectories(path);
+    return first;
   }
 
   rename(from: Path, to: Path): void {
     this.#requirePower();
     const [path, entry] = this.#existing(from, 'rename');
     if (entry === 'directory') this.#machine.unsupported(message('rename-directory').text);
-    if (this.#resolve(to) === path) return;
-    this.#create(this.#resolve(to), entry, 'rename');
+    const target = this.#resolve(to, 'rename');
+    if (target === path) return;
+    if (this.#machine.files().get(target) === 'directory')
+      fail(path.startsWith(target + sep) ? 'ENOTEMPTY' : 'EISDIR', 'rename', path);
+    this.#create(target, entry, 'rename');
     this.#machine.files().set(path, null);
   }
 
@@ -261,40 +280,62 @@ export class SyncFs {
     this.#machine.files().set(path, null);
   }
 
-  rmdir(given: Path, options?: object): void {
+  rmdir(given: Path): void {
     const [path] = this.#existing(given, 'rmdir');
-    if (this.readdir(path).length > 0) {
-      // Its meaning depends on the version of Node.
-      refuseOptions(this.#machine, 'fs.rmdir', options, ['recursive']);
-      fail('ENOTEMPTY', 'rmdir', path);
-    }
+    if (this.readdir(path).length > 0) fail('ENOTEMPTY', 'rmdir', path);
     this.#machine.files().set(path, null);
   }
 
   rm(given: Path, { force = false, recursive = false } = {}): void {
-    if (force && !this.exists(given)) return;
+    if (force && this.#isAbsent(given)) return;
     const [path, entry] = this.#existing(given, 'rm');
-    if (entry !== 'directory' || !recursive) return this.unlink(path);
+    if (entry !== 'directory') return this.unlink(path);
+    if (!recursive) {
+      const error = new Error(`Path is a directory: rm returned EISDIR (is a directory) ${path}`);
+      throw Object.assign(error, { name: 'SystemError', code: 'ERR_FS_EISDIR', errno: system.errno.EISDIR });
+    }
     for (const name of this.#machine.files().list(path)) this.rm(join(path, name), { recursive });
     this.rmdir(path);
   }
 
-  #resolve(path: Path): string {
-    return resolve(
-      this.#machine.workingDirectory,
-      this.#machine.subfolder ?? '.',
-      path instanceof URL ? fileURLToPath(path) : path.toString(),
-    );
+  #resolve(given: Path, syscall: string): string {
+    const name = pathOf(given) || fail('ENOENT', syscall, '');
+    const path = resolve(this.#machine.workingDirectory, this.#machine.subfolder ?? '.', name);
+    // Each system call has its own error for a file that is named like a folder.
+    if (name.endsWith('/') && this.#machine.files().get(path) instanceof VirtualFile)
+      refuseArguments(this.#machine, `fs.${syscall}`);
+    return path;
+  }
+
+  /** The outermost part of a path that does not exist. Fails if that would be inside a file. */
+  #firstMissing(path: string, syscall: string): string {
+    const parent = dirname(path) === path ? 'directory' : this.#machine.files().get(dirname(path));
+    if (parent === null) return this.#firstMissing(dirname(path), syscall);
+    return parent === 'directory' ? path : fail('ENOTDIR', syscall, path);
+  }
+
+  /** For calls that pass over a missing file. They do not agree on one that would be inside a file. */
+  #isAbsent(given: Path): boolean {
+    if (this.exists(given)) return false;
+    const name = pathOf(given);
+    if (name && orElse(() => this.#firstMissing(this.#resolve(name, ''), ''), null) === null)
+      refuseArguments(this.#machine, 'fs');
+    return true;
+  }
+
+  #failAsMissing(path: string, syscall: string): never {
+    this.#firstMissing(path, syscall);
+    fail('ENOENT', syscall, path);
   }
 
   #existing(given: Path, syscall: string): readonly [string, Entry] {
-    const path = this.#resolve(given);
-    return [path, this.#machine.files().get(path) ?? fail('ENOENT', syscall, path)];
+    const path = this.#resolve(given, syscall);
+    return [path, this.#machine.files().get(path) ?? this.#failAsMissing(path, syscall)];
   }
 
   #create(path: string, entry: Entry, syscall: string): void {
     const files = this.#machine.files();
-    if (files.get(dirname(path)) !== 'directory') fail('ENOENT', syscall, path);
+    if (files.get(dirname(path)) !== 'directory') this.#failAsMissing(path, syscall);
     files.set(path, entry);
   }
 
@@ -335,23 +376,28 @@ export class SyncFs {
   }
 }
 
-/**
- * Parses `offset, length, position`, or an object with these fields. A null position means the current file position.
- */
-function rangeOf(
-  view: NodeJS.ArrayBufferView,
-  rest: readonly unknown[],
-): { buffer: Buffer; position: number | null } {
-  const [first] = rest;
-  const named = typeof first === 'object' && first !== null ? (first as Record<string, unknown>) : null;
-  const [offset, length, position] = named ? [named['offset'], named['length'], named['position']] : rest;
-  const start = Number(offset ?? 0);
-  const buffer = bytesOf(view).subarray(start, typeof length === 'number' ? start + length : undefined);
-  return { buffer, position: Number(position ?? -1) < 0 ? null : Number(position) };
+type Range = readonly [offset?: number | null, length?: number | null, position?: unknown];
+
+/** Parses `offset, length, position`, or an object with these fields. */
+function rangeOf(rest: readonly unknown[]): Range {
+  if (typeof rest[0] !== 'object') return rest as Range;
+  const { offset, length, position } = (rest[0] ?? {}) as Record<string, number>;
+  return [offset, length, position] as Range;
+}
+
+function partOf(view: NodeJS.ArrayBufferView, offset: Range[0], length: Range[1]): Buffer {
+  return bytesOf(view)
+    .subarray(offset ?? 0)
+    .subarray(0, typeof length === 'number' ? length : undefined);
+}
+
+/** Null means the file's current position. */
+function positionOf(given: unknown): number | null {
+  return Number.isSafeInteger(given) && (given as number) >= 0 ? (given as number) : null;
 }
 
 function encodeName(name: string, options: NameOptions | undefined): string | Buffer {
-  const encoding = (typeof options === 'string' ? options : options?.encoding) ?? 'utf8';
+  const encoding = (typeof options === 'string' ? options : options?.encoding) || 'utf8';
   return encoding === 'buffer' ? Buffer.from(name) : Buffer.from(name).toString(encoding);
 }
 

@@ -2,6 +2,7 @@
  * A class as one guest sees it. Its prototype is shared by all guests, because a class for each guest would make every
  * call in Node's own code megamorphic. Only the constructor knows the guest.
  */
+import { close } from './closedList.ts';
 import { share } from './sharedObjects.ts';
 
 export type GuestClass<Instance, Args extends unknown[]> = new (...args: Args) => Instance;
@@ -32,6 +33,7 @@ export function guestClass<Instance extends object, Args extends unknown[]>(
 }
 
 function blankOf(shared: Shared<unknown>): new () => unknown {
+  close(Object.getPrototypeOf(shared), '');
   share(shared, 0);
   function Blank(): void {}
   Blank.prototype = shared.prototype as object;

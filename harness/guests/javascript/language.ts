@@ -2,15 +2,14 @@
 import { inspect } from 'node:util';
 import type { Guest, Language, Machine } from '../machine.ts';
 import { bundle, type Bundle, type Main } from './bundle.ts';
-import { parseCommand, skipOptions } from './command.ts';
+import { isPlainNode, parseCommand } from './command.ts';
 import { Environment } from './environment.ts';
 import { withPackages } from './packageFiles.ts';
 
 export const javascript: Language = {
   parse: parseCommand,
-  async load(script, { env }) {
-    skipOptions(env['NODE_OPTIONS']?.match(/\S+/g) ?? []);
-    const bundled = await bundle(script);
+  async load(script, origin) {
+    const bundled = await bundle(script, { isPlainNode: isPlainNode(origin) });
     return (machine) => guestOf(bundled, withPackages(machine, bundled.packages));
   },
 };

@@ -1,18 +1,20 @@
 /**
- * Node's built-in modules as a guest sees them. A module is either Node's own, because it uses no clock, randomness or I/O, or
- * it lists its simulated members. Calling any other member ends the campaign and names it, so nothing is half emulated.
+ * Node's built-in modules as a guest sees them. A module is either Node's own, as far as closedList.ts allows, or it lists
+ * its simulated members. Calling any other member ends the campaign and names it, so nothing is half emulated.
  */
 import { AsyncResource } from 'node:async_hooks';
 import channels from 'node:diagnostics_channel';
 import type { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import type { Readable } from 'node:stream';
+import { type Readable, Stream } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
 import util from 'node:util';
 import { deserialize, serialize } from 'node:v8';
 import type { Machine } from '../machine.ts';
 import type { Clocks } from './clocks.ts';
+import { allowedIn, close } from './closedList.ts';
 import type { CommonJs } from './commonJs.ts';
 import { createFs } from './fs.ts';
 import { createDgram } from './network/dgram.ts';
@@ -54,8 +56,11 @@ const pure = new Set([
     'string_decoder',
   ],
   ...['readline', 'readline/promises', 'stream', 'stream/promises', 'stream/web'],
-  ...['url', 'util/types', 'path/posix', 'path/win32'],
+  ...['util/types', 'path/win32'],
 ]);
+
+// A guest reaches these without importing them.
+for (const value of [Stream, Buffer, AbortSignal, Event]) close(value, value.name);
 
 /** Merely loading one of these changes this process. */
 const intrusive = new Set(['domain', 'repl']);
@@ -75,23 +80,31 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
   module: ({ commonJs }) => ({ createRequire: (from: string | URL) => commonJs.requireOf(from) }),
   net: ({ network }) => createNet(network),
   os: ({ machine }) => ({
-    ...pick('os', /^(arch|endianness|type)$/),
+    ...pick('os'),
     ...{ EOL: '\n', hostname: () => machine.hostname, tmpdir: () => '/tmp', homedir: () => '/tmp' },
     ...{ platform: () => process.platform, availableParallelism: () => 1, networkInterfaces: () => ({}) },
   }),
-  path: ({ machine }) => ({
-    ...path,
-    resolve: (...segments: string[]) =>
-      path.resolve(machine.workingDirectory, machine.subfolder ?? '.', ...segments),
-  }),
+  path: ({ machine }) => {
+    const resolve = (...segments: string[]): string => resolveIn(machine, ...segments);
+    const relative = (from: string, to: string): string => path.relative(resolve(from), resolve(to));
+    const own: Record<string, unknown> = { ...pick('path'), resolve, relative };
+    return Object.assign(own, path.posix === path && { posix: own });
+  },
+  'path/posix': ({ require }) => (require('path') as { posix: Members }).posix,
   perf_hooks: ({ realm }) => ({ performance: realm.global.performance }),
   'stream/consumers': ({ realm }) => createConsumers(realm),
   timers: ({ clocks }) => ({ ...clocks.timers, promises: clocks.promises }),
   'timers/promises': ({ clocks }) => clocks.promises,
   tls: ({ machine }) => createTls(machine),
   tty: () => ({ isatty: () => false }),
+  url: ({ machine }) => ({
+    ...pick('url'),
+    pathToFileURL: (given: string, options?: object) =>
+      pathToFileURL(path.isAbsolute(given) ? given : path.join(resolveIn(machine), given), options),
+  }),
   util: ({ machine, realm }) => ({
-    ...util,
+    ...pick('util'),
+    _extend: Object.assign,
     parseArgs: (config?: util.ParseArgsConfig) =>
       realm.adopt(util.parseArgs({ args: [...machine.args], ...config })),
   }),
@@ -99,8 +112,12 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
     serialize,
     deserialize: (bytes: Buffer): unknown => realm.adopt(deserialize(bytes)),
   }),
-  zlib: () => pick('zlib', /Sync$|^crc32$/),
+  zlib: () => pick('zlib'),
 };
+
+function resolveIn({ workingDirectory, subfolder = '.' }: Machine, ...segments: string[]): string {
+  return path.resolve(workingDirectory, subfolder, ...segments);
+}
 
 /** Node's own would read through a native `Blob`, and return objects of the simulator's realm. */
 function createConsumers({ global }: Realm): Members {
@@ -113,9 +130,7 @@ function createConsumers({ global }: Realm): Members {
     ...{ text, buffer },
     json: async (stream: Readable): Promise<unknown> => global.JSON.parse(await text(stream)),
     arrayBuffer: async (stream: Readable) => new global.Uint8Array(await buffer(stream)).buffer,
-    ...('bytes' in (real('stream/consumers') ?? {}) && {
-      bytes: async (stream: Readable) => new global.Uint8Array(await buffer(stream)),
-    }),
+    bytes: async (stream: Readable) => new global.Uint8Array(await buffer(stream)),
   };
 }
 
@@ -139,13 +154,13 @@ export function createModule(name: string, parts: ModuleParts): unknown {
   const { machine } = parts;
   if (name === 'process') return parts.process;
   if (name === 'console') return parts.stdio.console;
-  if (pure.has(name)) return share(real(name));
+  if (pure.has(name)) return share(close(real(name), path.basename(name)));
   if (intrusive.has(name)) return unsupportedValue(machine, name);
   // Throws Node's own error if it has no such module.
   const module = createRequire(process.execPath)(`node:${name}`) as Members;
   const own: Record<string, unknown> = Object.hasOwn(simulated, name) ? (simulated[name]?.(parts) ?? {}) : {};
   for (const member of Object.keys(own))
-    if (isHolder(member) && own[member] === module[member]) share(own[member], 0);
+    if (isHolder(member) && own[member] === module[member]) share(close(own[member], member), 0);
   for (const [member, { enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(module))) {
     const create = (): unknown =>
       isData(member, module[member]) ? share(module[member]) : unsupportedValue(machine, `${name}.${member}`);
@@ -159,10 +174,13 @@ function isData(member: string, value: unknown): boolean {
   return Object(value) !== value || ['constants', 'codes', 'METHODS', 'STATUS_CODES'].includes(member);
 }
 
-function real(name: string): Members | undefined {
-  return process.getBuiltinModule(`node:${name}`) as Members | undefined;
+function real(name: string): Members {
+  return process.getBuiltinModule(`node:${name}`) as Members;
 }
 
-function pick(name: string, members: RegExp): Members {
-  return Object.fromEntries(Object.entries(real(name) ?? {}).filter(([member]) => members.test(member)));
+/** The members of a module that are on the list. */
+function pick(name: string): Members {
+  const module = real(name);
+  const members = allowedIn(name).filter((member) => member in module);
+  return Object.fromEntries(members.map((member) => [member, module[member]]));
 }

@@ -3,6 +3,7 @@
  * objects from the simulator's realm. This file hides that difference.
  */
 import { constants, createContext } from 'node:vm';
+import { close, closeRealm } from './closedList.ts';
 import { isShared, share } from './sharedObjects.ts';
 
 export type Global = typeof globalThis & Record<string, unknown>;
@@ -32,6 +33,7 @@ export class Realm {
   private readonly prototypes = new Map<unknown, object>();
 
   constructor() {
+    closeRealm(this.global);
     for (const name of intrinsics) {
       const [guestClass, hostClass] = [this.global[name] as Constructor, host[name] as Constructor];
       this.prototypes.set(hostClass.prototype, guestClass.prototype as object);
@@ -45,15 +47,11 @@ export class Realm {
         },
       });
     }
-    for (const name of shared) this.defineLazily(name, () => share(host[name]));
+    for (const name of shared) this.defineLazily(name, () => share(close(host[name], name)));
     for (const name of ['Request', 'Response'] as const) this.defineLazily(name, () => this.bodyClass(name));
-    // Before V8 had these symbols, Node defined them only in its own realm.
-    for (const name of ['dispose', 'asyncDispose'] as const)
-      if (!(name in this.global.Symbol))
-        Object.defineProperty(this.global.Symbol, name, { value: Symbol[name] });
     this.hideSharing();
     this.global['global'] = this.global;
-    this.global.structuredClone = (value) => this.adopt(structuredClone(value));
+    this.global.structuredClone = (...args) => this.adopt(structuredClone(...args));
   }
 
   /** Most programs use few globals, and some take milliseconds to load. */
@@ -86,7 +84,7 @@ export class Realm {
 
   /** `Request` or `Response`, whose `json` gives objects of this realm. */
   private bodyClass(name: 'Request' | 'Response'): unknown {
-    const Base = share(host[name]) as typeof Response;
+    const Base = share(close(host[name], name)) as typeof Response;
     const parse = (text: string): unknown => this.global.JSON.parse(text);
     const own = (made: Response): Response => Object.setPrototypeOf(made, Own.prototype) as Response;
     class Own extends Base {

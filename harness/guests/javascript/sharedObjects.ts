@@ -7,7 +7,7 @@ import { EventEmitter } from 'node:events';
 import { getDefaultHighWaterMark, Readable, setDefaultHighWaterMark, Writable } from 'node:stream';
 import { inspect } from 'node:util';
 
-type Properties = ReadonlyMap<PropertyKey, PropertyDescriptor>;
+type Properties = Map<PropertyKey, PropertyDescriptor>;
 
 /** Puts one property or setting into its changed or its original state. */
 type Change = (isApplied: boolean) => void;
@@ -60,6 +60,12 @@ export function isHolder(name: string): boolean {
 
 export function isShared(value: unknown): boolean {
   return originals.has(value as object);
+}
+
+/** A change for all guests, which is never undone. */
+export function redefineShared(object: object, key: string, descriptor: PropertyDescriptor): void {
+  Reflect.defineProperty(object, key, descriptor);
+  originals.get(object)?.set(key, Object.getOwnPropertyDescriptor(object, key)!);
 }
 
 // A guest reaches these without importing them, through `process` and `console`.

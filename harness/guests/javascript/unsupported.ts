@@ -29,6 +29,11 @@ export function refuseOptions(
     if (Reflect.get(Object(options), name)) machine.unsupported(message('call-option', { call, name }).text);
 }
 
+/** For a call whose outcome in Node is too peculiar to imitate. */
+export function refuseArguments(machine: Machine, call: string): never {
+  return machine.unsupported(message('unusual-arguments', { call }).text);
+}
+
 type Key = string | symbol;
 type Members = ReadonlyMap<Key, 'method' | 'value'>;
 

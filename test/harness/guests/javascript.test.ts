@@ -1,85 +1,19 @@
 /** A guest must observe what it would observe under Node itself. Each program runs in both, and must print the same. */
 import assert from 'node:assert/strict';
 import { createHook } from 'node:async_hooks';
-import { execFile } from 'node:child_process';
+import { EventEmitter } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
-import { promisify } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { nodeId } from '../../../harness/base/ids.ts';
-import { createPrng } from '../../../harness/base/prng.ts';
-import type { RunConfig } from '../../../harness/contract/config.ts';
-import { inEnglish } from '../../../harness/contract/messages/index.ts';
+import { close, refuseFor, stopRefusingFor } from '../../../harness/guests/javascript/closedList.ts';
+import type { Machine } from '../../../harness/guests/machine.ts';
 import { SharedObjects } from '../../../harness/guests/javascript/sharedObjects.ts';
-import { SocketTransport } from '../../../harness/guests/sockets/socketTransport.ts';
-import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
-import { freePort } from '../../../harness/runtime/process/freePort.ts';
-import { quietPersonality } from '../../../harness/simulator/personality.ts';
-import { Trace } from '../../../harness/simulator/trace.ts';
 import { eventually } from '../../eventually.ts';
-
-const folder = resolve('test/harness/guests/programs');
-
-interface Observed {
-  readonly printed: string;
-  readonly failure: string | undefined;
-  readonly hash: unknown;
-  readonly warnings: readonly string[];
-}
-
-/** Runs one node for each script. Their own ports never open, so the run ends after `readyMs`. */
-async function simulated(
-  scripts: readonly string[],
-  seed = 1,
-  args: readonly string[] = [],
-): Promise<Observed> {
-  const nodes = scripts.map((_, at) => nodeId(at + 1));
-  const addresses = new Map(
-    nodes.map((node, at) => [node, { host: '127.0.0.1', address: '127.0.0.1', port: at + 1 }]),
-  );
-  const simulator = new ProgramSimulator({
-    ...{ folder, isResizable: false, readyMs: 5000 },
-    programOf: (node) => ({
-      command: ['node', scripts[nodes.indexOf(node)] ?? '', '/data', '9000', ...args],
-    }),
-    connect: (parts) => new SocketTransport(parts, addresses),
-  });
-  const trace = new Trace();
-  const setup = {
-    run: { on: () => [] },
-    personality: quietPersonality,
-    prng: createPrng(seed),
-    limitMs: 1000,
-    trace,
-  };
-  const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
-  const { failure, hash, warnings = [] } = await simulator.simulate(config, nodes, setup);
-  const printed = trace
-    .recorded()
-    .logs.map(({ text }) => text)
-    .join('');
-  return { printed, failure: failure?.explanation, hash, warnings: warnings.map(inEnglish) };
-}
-
-async function printedInSimulator(...scripts: string[]): Promise<string> {
-  const { printed, failure } = await simulated(scripts);
-  assert.match(failure ?? '', /^n\d did not listen on its port within 5 s$/, `${printed}${failure}`);
-  return printed;
-}
-
-async function printedByNode(script: string, more: readonly string[] = []): Promise<string> {
-  const data = mkdtempSync(join(tmpdir(), 'ordeal-guest-'));
-  try {
-    const args = [script, data, String(await freePort()), ...more];
-    return (await promisify(execFile)(process.execPath, args, { cwd: folder, env: {} })).stdout;
-  } finally {
-    rmSync(data, { recursive: true });
-  }
-}
+import { printedByNode, printedInSimulator, simulated } from './javascriptRuns.ts';
 
 describe('a JavaScript guest', () => {
   let scratch = '';
@@ -182,7 +116,7 @@ describe('a JavaScript guest', () => {
   it('can call a namespace import in TypeScript that compiles to CommonJS', async () => {
     written('callable.js', `module.exports = Object.assign(() => 'called', { member: 'read' });`);
     const source = `import * as callable from './callable.js'; console.log(callable(), callable.member);`;
-    assert.equal(await printedInSimulator(written('star.ts', source)), 'called read\n');
+    assert.equal((await simulated([written('star.ts', source)], 1, [], 'ts-node')).printed, 'called read\n');
   });
 
   it('locates a crash in a file that is not strict, among ES modules', async () => {
@@ -334,6 +268,31 @@ describe('a JavaScript guest', () => {
     }
   });
 
+  it('reads one clock, by whatever way', async () => {
+    const source = `const ms = Date.now();
+      const format = new Intl.DateTimeFormat('en', { dateStyle: 'long', timeZone: 'UTC' });
+      console.log(Temporal.Now.instant().epochMilliseconds - ms, String(Temporal.Now.plainDateISO('UTC')));
+      console.log(format.format(), format.formatToParts().at(-1).value);
+      setTimeout(() => console.log(Temporal.Now.zonedDateTimeISO().epochMilliseconds - ms), 3000);`;
+    assert.equal(
+      await printedInSimulator(written('clock.js', source)),
+      '0 2025-06-15\nJune 15, 2025 2025\n3000\n',
+    );
+  });
+
+  it('refuses a member that a later Node adds, but lets Node itself use it', () => {
+    const { now } = close({ now: () => Date.now() }, 'url');
+    const machine = { unsupported: (name: string) => assert.fail(`refused ${name}`) } as unknown as Machine;
+    refuseFor(machine);
+    try {
+      assert.throws(() => now(), /refused url\.now/);
+      new EventEmitter().on('any', now).emit('any');
+    } finally {
+      stopRefusingFor(machine);
+    }
+    assert(now() > 0);
+  });
+
   it('does not find a name outside the cluster', async () => {
     const source = `fetch('http://nowhere.invalid').catch(({ cause }) => console.log(cause.code));`;
     assert.equal(await printedInSimulator(written('unknown.js', source)), 'ENOTFOUND\n');
@@ -352,6 +311,10 @@ describe('a JavaScript guest', () => {
       `for (const _ of 'ab') require('net').createServer().listen({ port: 9000, reusePort: true })`,
     ],
     ['import.meta.resolve', `import.meta.resolve('fs')`],
+    ['util.throttle', `require('node:util').throttle(() => {}, 1, 1)`],
+    ['Event.timeStamp', `console.log(new Event('any').timeStamp)`],
+    ['buffer.File', `new (require('node:buffer').File)([], 'name')`],
+    ['Atomics.wait', `require('node:util').promisify(Atomics.wait)().catch(() => {})`],
     ['HTTPS', `fetch('https://localhost:9000')`],
     ['https.get', `require('node:https').get('https://localhost:9000')`],
     ['HTTP/2 over TLS', `require('node:http2').connect('https://localhost:9000')`],

@@ -88,6 +88,10 @@ export const refusalMessages = {
     en: ({ call, name }) => `${call} with the option ${name}`,
     es: ({ call, name }) => `${call} con la opción ${name}`,
   }),
+  'unusual-arguments': entry<Texts<'call'>>({
+    en: ({ call }) => `${call} with unusual arguments`,
+    es: ({ call }) => `${call} con argumentos poco habituales`,
+  }),
   'socket-option': entry<Texts<'name'>>({
     en: ({ name }) => `net.Socket with the option ${name}`,
     es: ({ name }) => `net.Socket con la opción ${name}`,

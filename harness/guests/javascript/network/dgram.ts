@@ -3,9 +3,10 @@ import dgram, { type SocketOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { message } from '../../../contract/messages/index.ts';
-import { guard, refuseOptions } from '../unsupported.ts';
+import { allowType, codedError, isUint32, requireNumber, requireType } from '../arguments.ts';
+import { guard, refuseArguments, refuseOptions } from '../unsupported.ts';
 import type { DatagramSocket, SocketAddress } from '../../sockets/sockets.ts';
-import { codedError, familyOf, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
+import { familyOf, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import { addressArguments } from './socket.ts';
 
 type Sent = (error: Error | null, bytes?: number) => void;
@@ -45,13 +46,17 @@ class UdpSocket extends EventEmitter {
 
   constructor(host: NetworkHost, options: Options, onMessage?: () => void) {
     super();
-    const { type, signal } = typeof options === 'object' ? options : { type: options, signal: undefined };
+    const { type, signal } = (Object(options) === options ? options : { type: options }) as SocketOptions;
     if (type !== 'udp4' && type !== 'udp6')
       throw codedError(
         'ERR_SOCKET_BAD_TYPE',
         'Bad socket type specified. Valid types are: udp4, udp6',
         TypeError,
       );
+    const { lookup, recvBufferSize, sendBufferSize } = Object(options) as SocketOptions;
+    allowType('lookup', lookup, 'function');
+    allowType('options.signal', signal, 'AbortSignal');
+    for (const size of [recvBufferSize, sendBufferSize]) requireNumber('buffer size', size || 0, isUint32);
     this.type = type;
     this.#host = host;
     this.#options = options;
@@ -96,6 +101,7 @@ class UdpSocket extends EventEmitter {
   connect(given: unknown, ...rest: unknown[]): void {
     const port = portOf(given, 1);
     if (this.#peer !== undefined) throw codedError('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
+    if (typeof rest[0] !== 'function') allowType('address', rest[0], 'string');
     const [{ host }, onConnect] = addressArguments([port, ...rest]);
     this.#peer = 'connecting';
     this.#resolve(host, (error, address) => {
@@ -115,11 +121,12 @@ class UdpSocket extends EventEmitter {
     this.#checkRunning();
     const done = typeof rest.at(-1) === 'function' ? (rest.pop() as Sent) : undefined;
     const peer = typeof this.#peer === 'object' ? this.#peer : undefined;
-    const hasRange = typeof rest[1] === 'number';
-    const [offset = 0, length = Infinity] = hasRange ? (rest.splice(0, 2) as number[]) : [];
+    const hasRange = peer === undefined ? Boolean(rest[2] || rest[3]) : typeof rest[1] === 'number';
+    const whole = Buffer.concat([message].flat().map(bytesOf));
+    const bytes = hasRange ? partOf(whole, ...(rest.splice(0, 2) as [number, number])) : whole;
     if (peer !== undefined && rest[0]) throw codedError('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
-    const bytes = Buffer.concat([message].flat().map(bytesOf)).subarray(offset, offset + length);
     const port = peer?.port ?? portOf(rest[0], 1);
+    requireType('address', rest[1] ?? '', 'string');
     const site = this.#host.tracer.response();
     this.#resolve(peer?.address ?? (rest[1] as string | undefined), (error, address) => {
       if (error !== null) return done ? done(error) : void this.emit('error', error);
@@ -163,11 +170,19 @@ class UdpSocket extends EventEmitter {
   /** Only sending to a broadcast address is rejected. Buffers are unbounded, and there are no routers. */
   setBroadcast(): void {}
 
-  setRecvBufferSize(): void {}
+  setRecvBufferSize(size: number): void {
+    if (!isUint32(size))
+      throw codedError('ERR_SOCKET_BAD_BUFFER_SIZE', 'Buffer size must be a positive integer', TypeError);
+    if (size >= 2 ** 31) refuseArguments(this.#host.machine, 'dgram.Socket');
+  }
 
-  setSendBufferSize(): void {}
+  setSendBufferSize(size: number): void {
+    this.setRecvBufferSize(size);
+  }
 
   setTTL(ttl: number): number {
+    requireType('ttl', ttl, 'number');
+    if (!(ttl >= 1 && ttl < 256)) throw systemError('setTTL', 'EINVAL');
     return ttl;
   }
 
@@ -223,6 +238,12 @@ class UdpSocket extends EventEmitter {
   #checkRunning(): void {
     if (this.#state === 'closed') throw codedError('ERR_SOCKET_DGRAM_NOT_RUNNING', 'Not running');
   }
+}
+
+function partOf(whole: Buffer, offset: number, length: number): Buffer {
+  const [from, to] = [offset >>> 0, (offset >>> 0) + (length >>> 0)];
+  if (to <= whole.length) return whole.subarray(from, to);
+  throw codedError('ERR_BUFFER_OUT_OF_BOUNDS', 'The range is outside of buffer bounds', RangeError);
 }
 
 function bytesOf(part: unknown): Uint8Array {

@@ -3,6 +3,7 @@ import dns from 'node:dns';
 import { isIP } from 'node:net';
 import { promisify } from 'node:util';
 import { message } from '../../../contract/messages/index.ts';
+import { invalidValue, requireType } from '../arguments.ts';
 import { guardAs, unsupportedValue } from '../unsupported.ts';
 import { lookUpUs, notFound, type NetworkHost } from './host.ts';
 
@@ -12,6 +13,7 @@ type Query = (name: string, option?: unknown) => Promise<unknown>;
 
 /** The suffixes of the `resolve` functions, with their record types. */
 const records = { 4: 'A', 6: 'Aaaa', Txt: 'Txt', Srv: 'Srv', Mx: 'Mx', Cname: 'Cname', Ns: 'Ns' };
+const families: readonly unknown[] = [0, 4, 6, 'IPv4', 'IPv6'];
 
 export function createDns(host: NetworkHost): Members {
   const queries = queriesOf(host);
@@ -46,8 +48,17 @@ function queriesOf(host: NetworkHost): Record<string, Query> {
     return new Promise((resolve) => machine.schedule(lookUpUs, () => resolve(address)));
   };
 
-  async function lookup(name: string, options?: unknown): Promise<unknown> {
+  function lookup(name: string, options: unknown): Promise<unknown> {
+    if (name) requireType('hostname', name, 'string');
+    if (typeof options !== 'number' && !Array.isArray(options))
+      requireType('options', options ?? {}, 'object');
     const { family, all } = (typeof options === 'object' ? (options ?? {}) : { family: options }) as Members;
+    if (!families.includes(family ?? 0)) throw invalidValue('family', family);
+    requireType('options.all', all ?? false, 'boolean');
+    return addressOf(name, family, all);
+  }
+
+  async function addressOf(name: string, family: unknown, all: unknown): Promise<unknown> {
     if (isIP(name) === 0 && (family === 6 || family === 'IPv6'))
       machine.unsupported(message('ipv6-lookup').text);
     const address = isIP(name) === 0 ? await find(name) : name;

@@ -5,9 +5,10 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { message } from '../../../contract/messages/index.ts';
-import { refuseOptions } from '../unsupported.ts';
+import { codedError } from '../arguments.ts';
+import { refuseArguments, refuseOptions } from '../unsupported.ts';
 import { FetchResponse, ResponseBody } from './fetchResponse.ts';
-import { codedError, type NetworkHost } from './host.ts';
+import type { NetworkHost } from './host.ts';
 import type { Http } from './http.ts';
 
 interface Outgoing {
@@ -66,8 +67,8 @@ export function createFetch(
     const init = isRequest ? { ...(await initOf(input as Request)), ...given } : (given ?? {});
     if ('dispatcher' in init && init.dispatcher) host.machine.unsupported(message('fetch-dispatcher').text);
     refuseOptions(host.machine, 'fetch', init, ['integrity']);
-    let url = urlOf(String(isRequest ? input.url : input));
-    let outgoing = outgoingOf(host, init);
+    let url = urlOf(`${(isRequest ? input.url : input) as string}`);
+    let outgoing = outgoingOf(host, isOrdinary(init) ? init : normalized(url, init));
     for (let redirects = 0; ; redirects++) {
       const body = await send(url, outgoing, init.signal);
       const { statusCode: status = 0, headers } = body.message;
@@ -84,6 +85,21 @@ export function createFetch(
         throw failure(new Error('a streamed body cannot be sent again'));
     }
   };
+}
+
+/** Node's own `Request` is slow, so it checks only the other options. */
+function isOrdinary({ method = 'GET', redirect = 'follow', headers = {} }: RequestInit): boolean {
+  return (
+    ['GET', 'PUT', 'POST', 'PATCH', 'DELETE'].includes(method) &&
+    redirect === 'follow' &&
+    Object.prototype.toString.call(headers) === '[object Object]' &&
+    Object.values(headers).every((value) => typeof value === 'string')
+  );
+}
+
+function normalized(url: URL, init: RequestInit): RequestInit {
+  const { method, headers } = new Request(url, { ...init, body: null, signal: null });
+  return { ...init, method, headers };
 }
 
 function failure(error: Error): TypeError {
@@ -114,6 +130,8 @@ function writeBody(sent: ClientRequest, body: Outgoing['body']): void {
 
 function outgoingOf(host: NetworkHost, init: RequestInit): Outgoing {
   const { method = 'GET', body: given = null } = init;
+  // `http` would change it to upper case.
+  if (method !== method.toUpperCase()) refuseArguments(host.machine, 'fetch');
   if (given !== null && /^(GET|HEAD)$/i.test(method))
     throw new TypeError('Request with GET/HEAD method cannot have body.');
   const body = given === null ? null : bodyOf(host, given);
@@ -144,5 +162,5 @@ function bodyOf(host: NetworkHost, body: unknown): string | Buffer | AsyncIterab
   if (tag === 'ArrayBuffer') return Buffer.from(new Uint8Array(body as ArrayBuffer));
   if (['FormData', 'Blob', 'File'].includes(tag))
     host.machine.unsupported(message('fetch-body', { tag }).text);
-  return Symbol.asyncIterator in Object(body) ? (body as AsyncIterable<unknown>) : String(body);
+  return Symbol.asyncIterator in Object(body) ? (body as AsyncIterable<unknown>) : `${body as string}`;
 }

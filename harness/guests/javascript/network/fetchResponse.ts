@@ -1,8 +1,9 @@
 /** The result of `fetch`. Its body arrives piece by piece, and becomes a web stream only if the program asks for one. */
 import type { IncomingMessage } from 'node:http';
 import { message } from '../../../contract/messages/index.ts';
+import { codedError } from '../arguments.ts';
 import { guard } from '../unsupported.ts';
-import { codedError, type NetworkHost } from './host.ts';
+import type { NetworkHost } from './host.ts';
 
 /** Keeps what has arrived, so that a response and its clones can each read all of it. */
 export class ResponseBody {

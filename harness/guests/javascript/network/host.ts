@@ -2,6 +2,7 @@
 import { isIP } from 'node:net';
 import { constants } from 'node:os';
 import type { Machine } from '../../machine.ts';
+import { codedError, requireType } from '../arguments.ts';
 import type { Clocks } from '../clocks.ts';
 import type { Realm } from '../realm.ts';
 import type { Tracer } from '../source/tracer.ts';
@@ -30,6 +31,7 @@ export class NetworkHost {
 
   /** Calls back later, with an address literal. */
   resolve(name: string, done: (error: Error | null, address: string) => void): void {
+    requireType('hostname', name, 'string');
     if (isIP(name) !== 0) return process.nextTick(done, null, name);
     const address = this.machine.sockets().lookUp(name);
     this.machine.schedule(lookUpUs, () => done(address === null ? notFound(name) : null, address ?? ''));
@@ -57,10 +59,6 @@ export function unmapped(address: string): string {
 
 export function familyOf(address: string): 'IPv4' | 'IPv6' {
   return address.includes(':') ? 'IPv6' : 'IPv4';
-}
-
-export function codedError(code: string, message: string, type: ErrorConstructor = Error): Error {
-  return Object.assign(new type(message), { code });
 }
 
 export function systemError(

@@ -1,5 +1,6 @@
 /** Node's own `http` on simulated sockets. This file replaces only where it would use a real socket, timer or clock. */
 import http from 'node:http';
+import { requireType } from '../arguments.ts';
 import { construct, guestClass, symbolOf } from '../guestClass.ts';
 import { hostKey, type NetworkHost } from './host.ts';
 import { connect, listen } from './net.ts';
@@ -73,6 +74,7 @@ const OwnResponse = guestClass(ServerResponse, (self, ...args: unknown[]) =>
 
 function initializeServer(server: Server, host: NetworkHost, args: readonly unknown[]): void {
   const [options, onRequest] = typeof args[0] === 'function' ? [{}, args[0]] : (args as [Options?, unknown?]);
+  requireType('options', options ?? {}, 'object');
   const ServerResponse = options?.['ServerResponse'] ?? OwnResponse;
   construct(http.Server, server, { ...options, ServerResponse }, onRequest);
   server[hostKey] = host;

@@ -2,9 +2,10 @@
 import net from 'node:net';
 import { message } from '../../../contract/messages/index.ts';
 import type { Stream, StreamEvents } from '../../sockets/sockets.ts';
+import { allowType, codedError, invalidValue } from '../arguments.ts';
 import { construct, guestClass, type GuestClass } from '../guestClass.ts';
 import { refuseOptions } from '../unsupported.ts';
-import { codedError, familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
+import { familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import {
   addressArguments,
   attach,
@@ -50,7 +51,9 @@ export function listen<Self extends net.Server>(this: Self, ...args: unknown[]):
     host.machine.unsupported(message('listen-handle').text);
   if (options.path && options.port === undefined) host.machine.unsupported(message('unix-sockets').text);
   refuseOptions(host.machine, 'net.Server', server, ['blockList']);
+  if (!['number', 'string'].includes(typeof (options.port ?? 0))) throw invalidValue('options', options);
   const port = portOf(options.port ?? 0);
+  allowType('options.signal', options.signal, 'AbortSignal');
   if (onListening !== undefined) server.once('listening', onListening);
   options.signal?.addEventListener('abort', () => server.close(), { once: true });
   const id = server._listeningId;

@@ -3,9 +3,10 @@ import net, { isIP, type AddressInfo, type LookupFunction } from 'node:net';
 import { Duplex } from 'node:stream';
 import { message } from '../../../contract/messages/index.ts';
 import type { Stream, StreamError, StreamEvents } from '../../sockets/sockets.ts';
+import { allowType, codedError, requireNumber, requireType } from '../arguments.ts';
 import { construct } from '../guestClass.ts';
 import { guard } from '../unsupported.ts';
-import { codedError, familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
+import { familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import { IdleTimer } from './idleTimer.ts';
 import type { Site } from '../source/tracer.ts';
 
@@ -44,6 +45,8 @@ export const linkKey = Symbol('link');
 const burstBytesMax = 2 ** 21;
 const drainUs = 2000;
 
+const isDuration = (ms: number): boolean => ms >= 0 && ms < Infinity;
+
 export class Socket extends Duplex {
   declare [hostKey]: NetworkHost;
   declare [linkKey]: Link;
@@ -69,8 +72,15 @@ export class Socket extends Duplex {
     if (options.path) host.machine.unsupported(message('unix-sockets').text);
     if (options['localPort']) host.machine.unsupported(message('local-port').text);
     if (options.port === undefined)
-      throw codedError('ERR_MISSING_ARGS', 'The "options" or "port" or "path" argument must be specified');
+      throw codedError(
+        'ERR_MISSING_ARGS',
+        'The "options" or "port" or "path" argument must be specified',
+        TypeError,
+      );
+    requireType('options.port', options.port, 'number or string');
     const port = portOf(options.port);
+    const name = options.host || 'localhost';
+    requireType('options.host', name, 'string');
     if (onConnect !== undefined) this.once('connect', onConnect);
     if (this.destroyed) revive(this);
     else if (this.connecting || this[linkKey].stream !== null) {
@@ -80,7 +90,6 @@ export class Socket extends Duplex {
     }
     this.connecting = true;
     this[linkKey].idle.refresh();
-    const name = options.host || 'localhost';
     const site = host.tracer.request();
     const resolved = (error: Error | null, address: string): void => {
       if (!this.connecting) return;
@@ -99,8 +108,7 @@ export class Socket extends Duplex {
 
   setTimeout(ms: number, onTimeout?: () => void): this {
     if (this.destroyed) return this;
-    if (typeof ms !== 'number')
-      throw codedError('ERR_INVALID_ARG_TYPE', 'The "msecs" argument must be of type number');
+    requireNumber('msecs', ms, isDuration);
     this.timeout = ms;
     this[linkKey].idle.set(ms);
     if (onTimeout !== undefined) this[ms === 0 ? 'off' : 'once']('timeout', onTimeout);
@@ -165,7 +173,9 @@ export class Socket extends Duplex {
     return this;
   }
 
-  setKeepAlive(): this {
+  setKeepAlive(_?: boolean, delayMs = 0): this {
+    // As in Node, this throws for what cannot be a number.
+    Math.trunc(delayMs);
     return this;
   }
 
@@ -237,6 +247,7 @@ export class Socket extends Duplex {
 export function initializeSocket(socket: Socket, host: NetworkHost, options: SocketOptions = {}): void {
   for (const name of ['fd', 'handle', 'onread', 'blockList'])
     if (options[name] !== undefined) host.machine.unsupported(message('socket-option', { name }).text);
+  allowType('options.keepAliveInitialDelay', options['keepAliveInitialDelay'], 'number');
   const { allowHalfOpen = false, signal, highWaterMark } = options;
   construct(Duplex, socket, { allowHalfOpen, signal, highWaterMark, emitClose: false, decodeStrings: false });
   socket[hostKey] = host;
