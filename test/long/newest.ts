@@ -51,7 +51,10 @@ function gradingUnit(name: string, model: string, test = 'write-and-read'): Unit
 
 export const newestUnits: readonly Unit[] = [
   testUnit('harness/guests/javascript'),
+  testUnit('harness/guests/javascriptCalls'),
+  testUnit('harness/guests/javascriptLoading'),
   testUnit('harness/guests/javascriptPackages'),
+  testUnit('harness/guests/python/calls'),
   testUnit('harness/guests/python/fidelity'),
   testUnit('harness/guests/python/green'),
   testUnit('harness/guests/python/failures'),

@@ -1,13 +1,14 @@
 """`time` and `datetime`, on the simulator's clocks."""
 from __future__ import annotations
 
-import gc
+import os
 import sys
 import time
 from typing import Any, Callable
 
 from . import kernel
-from .patching import replace, replace_existing
+from .arguments import seconds_of
+from .patching import replace, replace_existing, set_member
 
 # How far readings may run ahead of the simulator. More could reorder the timestamps of different nodes.
 LEAD_US_MAX = 100
@@ -15,8 +16,6 @@ LEAD_US_MAX = 100
 # Linux's CLOCK_REALTIME_COARSE, which `time` does not name, and CLOCK_TAI.
 OTHER_WALL_CLOCKS = (5, 11) if sys.platform == "linux" else ()
 WALL_CLOCKS = {time.CLOCK_REALTIME, *OTHER_WALL_CLOCKS}
-
-_replaced: list[object] = []
 
 
 def monotonic_us() -> int:
@@ -31,8 +30,9 @@ def wall_us() -> int:
     return monotonic_us() + kernel.wall_offset_us
 
 
-def _sleep(seconds: float) -> None:
-    if not seconds >= 0:
+def _sleep(given: float, /) -> None:
+    seconds = seconds_of(given)
+    if seconds < 0:
         raise ValueError("sleep length must be non-negative")
     if seconds == 0:
         kernel.give_way()
@@ -47,7 +47,11 @@ def install() -> None:
     for name in "monotonic", "perf_counter", "process_time", "thread_time":
         _replace_clock(name, monotonic_us)
 
+    real_read = time.clock_gettime_ns
+
     def read(clock: int) -> int:
+        # It raises for what is no clock.
+        real_read(clock)
         return wall_us() if clock in WALL_CLOCKS else monotonic_us()
 
     replace_existing(
@@ -55,6 +59,7 @@ def install() -> None:
     )
     _replace_calendar()
     replace(time, sleep=_sleep)
+    replace_existing(os, sched_yield=lambda: _sleep(0))
     _replace_datetime()
 
 
@@ -75,8 +80,8 @@ def _replace_calendar() -> None:
         localtime=lambda seconds=None: localtime(or_now(seconds)),
         gmtime=lambda seconds=None: gmtime(or_now(seconds)),
         ctime=lambda seconds=None: ctime(or_now(seconds)),
-        asctime=lambda fields=None: asctime(fields or time.localtime()),
-        strftime=lambda form, fields=None: strftime(form, fields or time.localtime()),
+        asctime=lambda *fields: asctime(*fields or [time.localtime()]),
+        strftime=lambda form, *fields: strftime(form, *fields or [time.localtime()]),
     )
 
 
@@ -86,15 +91,6 @@ def _replace_datetime() -> None:
     def now(cls: type[datetime], tz: Any = None) -> datetime:
         return cls.fromtimestamp(wall_us() / 1e6, tz)
 
-    _set_class_method(datetime, "now", now)
-    _set_class_method(datetime, "utcnow", lambda cls: now(cls, timezone.utc).replace(tzinfo=None))
-    _set_class_method(date, "today", lambda cls: cls.fromtimestamp(wall_us() / 1e6))
-    getattr(sys, "_clear_internal_caches", sys._clear_type_cache)()
-
-
-def _set_class_method(cls: type, name: str, function: Callable[..., object]) -> None:
-    """Writes to the dictionary of a class in C. Libraries that test for the exact type reject a subclass."""
-    (members,) = gc.get_referents(vars(cls))
-    # The interpreter's caches may point to the old one without owning it.
-    _replaced.append(members[name])
-    members[name] = classmethod(function)
+    set_member(datetime, "now", classmethod(now))
+    set_member(datetime, "utcnow", classmethod(lambda cls: now(cls, timezone.utc).replace(tzinfo=None)))
+    set_member(date, "today", classmethod(lambda cls: cls.fromtimestamp(wall_us() / 1e6)))

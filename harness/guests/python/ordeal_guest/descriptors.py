@@ -3,8 +3,10 @@ from __future__ import annotations
 
 import errno
 import fcntl
+import operator
 import os
 import stat
+import sys
 import termios
 from typing import Any, Callable
 
@@ -120,17 +122,30 @@ def close(descriptor: int) -> None:
 
 
 def is_virtual(descriptor: object) -> bool:
-    return isinstance(descriptor, int) and (0 <= descriptor <= 2 or descriptor >= FIRST)
+    return isinstance(descriptor, int) and (0 <= descriptor <= 2 or FIRST <= descriptor < 2**31)
 
 
 def number_of(file: Any) -> int:
-    return file if isinstance(file, int) else int(file.fileno())
+    if not isinstance(file, int) and not hasattr(file, "fileno"):
+        raise TypeError("argument must be an int, or have a fileno() method.")
+    number = file if isinstance(file, int) else int(file.fileno())
+    if abs(number) >= 2**31:
+        raise OverflowError("Python int too large to convert to C int")
+    return number
 
 
 def write(descriptor: int, data: Any) -> int:
     copy = data if type(data) is bytes else memoryview(data).tobytes()
     get(descriptor).write(copy)
     return len(copy)
+
+
+def _read(descriptor: int, size: int) -> bytes:
+    if operator.index(size) < 0:
+        raise error(errno.EINVAL)
+    if size > sys.maxsize:
+        raise OverflowError("Python int too large to convert to C ssize_t")
+    return get(descriptor).read(size)
 
 
 def _pipe() -> tuple[int, int]:
@@ -187,7 +202,7 @@ def install() -> None:
             refuse("os.dup2 on a socket or a standard stream")
         return real_dup2(source, target, inheritable)
 
-    _divert(os, "read", lambda descriptor, size: get(descriptor).read(size))
+    _divert(os, "read", _read)
     _divert(os, "write", write)
     _divert(os, "writev", lambda descriptor, buffers: write(descriptor, b"".join(buffers)))
     _divert(os, "close", close)
@@ -203,4 +218,3 @@ def install() -> None:
         if hasattr(os, name):
             _divert(os, name, refusing(f"os.{name} on a socket or a pipe"))
     replace_existing(os, pipe=_pipe, pipe2=_pipe_with_flags, dup2=dup2, sendfile=_send_file)
-    replace_existing(os, **{name: refusing(f"os.{name}") for name in ("splice", "eventfd", "timerfd_create")})

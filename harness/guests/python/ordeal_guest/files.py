@@ -8,6 +8,7 @@ import sys
 from typing import Any, Callable, TypedDict
 
 from . import host, kernel, refusals, sqlite, syncs
+from .descriptors import number_of
 from .patching import replace, replace_existing, when_imported
 from .refusals import refuse, refusing
 
@@ -32,7 +33,7 @@ def install() -> None:
     """In the fork server, before any library is imported."""
     listdir, scandir = os.listdir, os.scandir
     # The copy is thrown away, so nothing waits for the real disk.
-    replace_existing(os, fsync=_sync, fdatasync=_sync, sync=lambda: _sync(None))
+    replace_existing(os, fsync=_sync_file, fdatasync=_sync_file, sync=lambda: _sync(None))
     replace(os, listdir=lambda path=None: sorted(listdir(path)))
     replace(os, scandir=lambda path=None: _SortedEntries(scandir(path)))
     replace(fcntl, flock=_waiting(fcntl.flock), lockf=_waiting(fcntl.lockf))
@@ -61,6 +62,12 @@ def start(folder: str, settings: FileSettings) -> None:
         replace(sys.modules["tempfile"], tempdir=None)
     if settings["losesPower"]:
         syncs.follow()
+
+
+def _sync_file(fd: Any) -> None:
+    if number_of(fd) < 0:
+        raise ValueError(f"file descriptor cannot be a negative integer ({number_of(fd)})")
+    _sync(fd)
 
 
 def _sync(file: Any) -> None:

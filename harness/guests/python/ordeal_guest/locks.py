@@ -7,6 +7,7 @@ import threading
 from typing import Any
 
 from . import kernel
+from .arguments import check_lock_call, seconds_of
 from .patching import replace, replace_existing, when_imported
 from .refusals import guard
 
@@ -56,13 +57,10 @@ class Permits:
 
 
 def _seconds_of(blocking: bool, timeout: float) -> float | None:
-    if timeout == -1:
-        return None if blocking else 0
-    if not blocking:
-        raise ValueError("can't specify a timeout for a non-blocking call")
-    if timeout < 0:
-        raise ValueError("timeout value must be positive")
-    return timeout
+    if blocking is True and type(timeout) is int and timeout == -1:
+        return None
+    check_lock_call(blocking, timeout)
+    return 0 if not blocking else None if timeout == -1 else seconds_of(timeout)
 
 
 class _Mutex(Permits):
@@ -82,7 +80,7 @@ class Lock(_Mutex):
     _real_name = "_thread.lock"
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
-        if self._free and timeout == -1:
+        if self._free and blocking is True and timeout == -1:
             self._free = 0
             return True
         return self._take(_seconds_of(blocking, timeout))
@@ -106,8 +104,9 @@ class RLock(_Mutex):
     _depth = 0
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        seconds = _seconds_of(blocking, timeout)
         if self._owner is not kernel.current:
-            if not self._take(_seconds_of(blocking, timeout)):
+            if not self._take(seconds):
                 return False
             self._owner = kernel.current
         self._depth += 1
@@ -188,6 +187,17 @@ class SemLock(Permits):
         return self._free == 0
 
 
+def _replace_simple_queue(queue: Any) -> None:
+    """With its twin in Python, which checks less."""
+    real_get = queue._PySimpleQueue.get
+
+    def get(self: object, block: bool = True, timeout: float | None = None) -> Any:
+        return real_get(self, block, None if timeout is None or not block else seconds_of(timeout))
+
+    replace(queue._PySimpleQueue, get=get)
+    replace(queue, SimpleQueue=queue._PySimpleQueue)
+
+
 def _replace_semaphores(module: Any) -> None:
     guard(SemLock, module.SemLock)
     replace(module, SemLock=SemLock)
@@ -197,8 +207,8 @@ def install() -> None:
     guard(Lock, type(threading.Lock()))
     guard(RLock, type(threading.RLock()))
     # The import system finds its locks in `_thread`, so a module may wait while it is being imported.
-    replace_existing(_thread, allocate_lock=Lock, allocate=Lock, LockType=Lock, RLock=RLock)
+    replace_existing(_thread, allocate_lock=Lock, allocate=Lock, LockType=Lock, lock=Lock, RLock=RLock)
     replace(threading, Lock=Lock, _allocate_lock=Lock, RLock=RLock, _CRLock=RLock)
     replace_existing(functools, RLock=RLock)
-    when_imported("queue", lambda queue: replace(queue, SimpleQueue=queue._PySimpleQueue))
+    when_imported("queue", _replace_simple_queue)
     when_imported("_multiprocessing", _replace_semaphores)

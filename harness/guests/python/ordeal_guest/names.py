@@ -8,6 +8,7 @@ from typing import Any
 
 from . import host
 from .patching import replace
+from .refusals import refuse
 
 ANY, LOOPBACK = "0.0.0.0", "127.0.0.1"
 _WITHOUT_LOOK_UP = {"": ANY, ANY: ANY, "::": ANY, "localhost": LOOPBACK, LOOPBACK: LOOPBACK, "::1": LOOPBACK}
@@ -40,7 +41,11 @@ def as_seen_by(family: int, address: tuple[str, int]) -> tuple[Any, ...]:
 
 
 def _port_of(service: str | bytes | int | None) -> int:
+    if not isinstance(service, (str, bytes, int, type(None))):
+        raise OSError("Int or String expected")
     text = service.decode() if isinstance(service, bytes) else service
+    if isinstance(text, int) and (isinstance(text, bool) or not 0 <= text <= 0xFFFF):
+        refuse(f"getaddrinfo with the port {text}")
     if isinstance(text, str) and text and not text.isdigit():
         try:
             return _socket.getservbyname(text)

@@ -1,6 +1,7 @@
 """Replaces parts of modules, now or as soon as they are imported."""
 from __future__ import annotations
 
+import gc
 import importlib.abc
 import importlib.machinery
 import sys
@@ -10,6 +11,7 @@ from typing import Any, Callable, Sequence
 Patch = Callable[[Any], None]
 
 _pending: dict[str, list[Patch]] = {}
+_replaced: list[object] = []
 
 
 def replace(owner: object, **members: Any) -> None:
@@ -26,6 +28,15 @@ def replace(owner: object, **members: Any) -> None:
 def replace_existing(owner: object, **members: Any) -> None:
     """Skips what this version of Python or this platform lacks."""
     replace(owner, **{name: member for name, member in members.items() if hasattr(owner, name)})
+
+
+def set_member(cls: type, name: str, member: object) -> None:
+    """Writes to the dictionary of a class in C. Libraries that test for the exact type reject a subclass."""
+    (members,) = gc.get_referents(vars(cls))
+    # The interpreter's caches may point to the old one without owning it.
+    _replaced.append(members[name])
+    members[name] = member
+    getattr(sys, "_clear_internal_caches", sys._clear_type_cache)()
 
 
 def when_imported(name: str, patch: Patch) -> None:

@@ -2,16 +2,20 @@
 from __future__ import annotations
 
 import errno
+import operator
 import select
 from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
 from typing import Any, Callable, Iterable
 
 from . import descriptors, kernel
+from .arguments import seconds_of
 from .descriptors import error, number_of
 from .patching import replace, replace_existing
 from .refusals import guard, refuse
 
 _EDGE_TRIGGERED, _ONE_SHOT, _PEER_CLOSED = 1 << 31, 1 << 30, 0x2000
+# It checks unusual arguments.
+_real_poll = select.poll
 
 
 def _state_of(descriptor: int) -> int:
@@ -34,6 +38,7 @@ def _wait(holds: Callable[[], object], watched: Iterable[int], seconds: float | 
 
 
 def _select(reads: Any, writes: Any, errors: Any, seconds: float | None = None) -> tuple[list[Any], ...]:
+    seconds = None if seconds is None else seconds_of(seconds)
     if seconds is not None and seconds < 0:
         raise ValueError("timeout must be non-negative")
     groups = [[(file, number_of(file)) for file in files] for files in (reads, writes, errors)]
@@ -53,11 +58,21 @@ def _select(reads: Any, writes: Any, errors: Any, seconds: float | None = None) 
     return found()
 
 
+def _timeout_of(given: Any, unit_ms: int) -> float | None:
+    """In seconds. Versions differ in what they do if it overflows a C int of milliseconds."""
+    ms = -1 if given is None else seconds_of(given) * unit_ms
+    if abs(ms) >= 2**31:
+        refuse("a timeout of more than 24 days")
+    return None if ms < 0 else ms / 1000
+
+
 class Poll:
     def __init__(self) -> None:
         self._masks: dict[int, int] = {}
 
     def register(self, fd: Any, eventmask: int = POLLIN | POLLPRI | POLLOUT) -> None:
+        if type(eventmask) is not int or not 0 <= eventmask <= 0xFFFF:
+            _real_poll().register(0, eventmask)
         self._masks[number_of(fd)] = eventmask
 
     def modify(self, fd: Any, eventmask: int) -> None:
@@ -69,7 +84,7 @@ class Poll:
         del self._masks[number_of(fd)]
 
     def poll(self, timeout: float | None = None) -> list[tuple[int, int]]:
-        _wait(self._found, self._masks, None if timeout is None or timeout < 0 else timeout / 1000)
+        _wait(self._found, self._masks, _timeout_of(timeout, 1))
         return self._found()
 
     def _found(self) -> list[tuple[int, int]]:
@@ -105,7 +120,11 @@ class Epoll:
     def poll(self, timeout: float | None = None, maxevents: int = -1) -> list[tuple[int, int]]:
         if self.closed:
             raise ValueError("I/O operation on closed epoll object")
-        seconds = None if timeout is None or timeout < 0 else timeout
+        seconds = _timeout_of(timeout, 1000)
+        if operator.index(maxevents) >= 2**31:
+            raise OverflowError("signed integer is greater than maximum")
+        if maxevents < 1 and maxevents != -1:
+            raise ValueError(f"maxevents must be greater than 0, got {maxevents}")
         while True:
             changes, started_us = self._changes, kernel.now_us
             watched = [self._descriptor, *self._watched]

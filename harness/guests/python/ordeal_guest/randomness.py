@@ -10,15 +10,15 @@ from . import host
 from .patching import replace, replace_existing, when_imported
 
 _entropy = random.Random(0)
+# It checks the argument.
+_real_urandom = os.urandom
 _real_seed = random.Random.seed
 # Generators that libraries created in the fork server. Every life would draw the same numbers from them.
 _shared: list[random.Random] = []
 
 
 def _urandom(size: int) -> bytes:
-    if size < 0:
-        raise ValueError("negative argument not allowed")
-    return _entropy.randbytes(size)
+    return _entropy.randbytes(len(_real_urandom(size)))
 
 
 def _seed(generator: random.Random, a: Any = None, version: int = 2) -> None:

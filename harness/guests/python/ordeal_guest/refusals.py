@@ -7,7 +7,7 @@ import sys
 from typing import Any, Callable, NoReturn
 
 from . import host, tracebacks
-from .patching import replace, replace_existing, when_imported
+from .patching import replace, when_imported
 
 # The interpreter raises these events in C, so they also catch what holds on to a replaced function.
 _AUDITED = {
@@ -70,9 +70,9 @@ def _audit(event: str, details: tuple[Any, ...]) -> None:
 
 def install() -> None:
     sys.addaudithook(_audit)
-    replace(os, fork=refusing("os.fork"), mkfifo=refusing("named pipes"), openpty=refusing("os.openpty"))
-    waits = "sigwait", "sigwaitinfo", "sigtimedwait"
-    replace_existing(signal, **{name: refusing(f"signal.{name}") for name in waits})
+    replace(os, mkfifo=refusing("named pipes"))
+    # `signal` wraps this one in Python, so closed_list.py passes it over.
+    replace(signal, sigwait=refusing("signal.sigwait"))
     when_imported("_posixsubprocess", lambda module: replace(module, fork_exec=refusing("subprocess")))
     tls = refusing("TLS")
     when_imported("ssl", lambda ssl: replace(ssl.SSLContext, wrap_socket=tls, wrap_bio=tls))

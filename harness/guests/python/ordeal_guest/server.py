@@ -62,6 +62,7 @@ def _simulate_system() -> None:
     """The order matters: a module of the standard library binds what it needs when it is first imported."""
     from . import clocks, descriptors, failed_calls, files, libraries, locks, ordering, polling, preemption
     from . import breakpoints, randomness, refusals, signals, sockets, statements, stdio, threads, uncaught
+    from . import closed_list
 
     for name in list(sys.modules):
         if name.partition(".")[0] in _IMPORTED_TOO_EARLY:
@@ -70,6 +71,7 @@ def _simulate_system() -> None:
         part.install()
     for part in (refusals, libraries, files, preemption, statements, failed_calls, uncaught, breakpoints):
         part.install()
+    closed_list.install()
 
 
 def _take_orders(scratch: str, pids: memoryview, steps: memoryview, live: Callable[[], NoReturn]) -> None:

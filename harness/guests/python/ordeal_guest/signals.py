@@ -1,28 +1,35 @@
 """Signals, and the identity of the process. As in CPython, a handler runs in the main thread."""
 from __future__ import annotations
 
+import _signal  # type: ignore[import-not-found]
 import _thread
 import contextlib
 import errno
+import operator
 import os
 import signal
 import sys
 from typing import Any
 
 from . import host, kernel
+from .arguments import seconds_of
 from .patching import replace, replace_existing
 from .refusals import refuse
 
 CPU_COUNT = 4
 _IGNORED_BY_DEFAULT = {signal.SIGCHLD, signal.SIGCONT, signal.SIGURG, signal.SIGWINCH}
+_DEFAULT_OR_IGNORED = signal.SIG_DFL, signal.SIG_IGN
 
 _handlers: dict[int, Any] = {signal.SIGINT: signal.default_int_handler, signal.SIGPIPE: signal.SIG_IGN}
+_real_getsignal = _signal.getsignal
 _handled = 0
 _wakeup_descriptor = -1
 _pid = 1
 
 
 def _handler_of(number: int) -> Any:
+    # It checks the argument.
+    _real_getsignal(number)
     return _handlers.get(number, signal.SIG_DFL)
 
 
@@ -35,7 +42,10 @@ def _set_handler(number: int, handler: Any) -> Any:
     _require_main_thread("signal")
     if number in (signal.SIGKILL, signal.SIGSTOP):
         raise OSError(22, "Invalid argument")
-    before, _handlers[number] = _handler_of(number), handler
+    before = _handler_of(number)
+    if not callable(handler) and not (isinstance(handler, int) and handler in _DEFAULT_OR_IGNORED):
+        raise TypeError("signal handler must be signal.SIG_IGN, signal.SIG_DFL, or a callable object")
+    _handlers[number] = handler
     return before
 
 
@@ -96,12 +106,15 @@ class _Alarm:
         self._setting = 0
 
     def get(self, which: int = signal.ITIMER_REAL) -> tuple[float, float]:
-        if which != signal.ITIMER_REAL:
+        if operator.index(which) != signal.ITIMER_REAL:
             refuse("timers of CPU time")
         return (0.0 if self._due_us is None else (self._due_us - kernel.now_us) / 1e6), self._interval
 
     def set(self, which: int, seconds: float, interval: float = 0.0) -> tuple[float, float]:
         before = self.get(which)
+        seconds, interval = seconds_of(seconds), seconds_of(interval)
+        if min(seconds, interval) < 0:
+            raise signal.ItimerError(errno.EINVAL, os.strerror(errno.EINVAL))
         self._setting = setting = self._setting + 1
         self._due_us = kernel.now_us + round(seconds * 1e6) if seconds else None
         self._interval = interval
@@ -116,19 +129,23 @@ class _Alarm:
             kernel.spawn(ring)
         return before
 
+    def set_whole(self, seconds: int) -> int:
+        if abs(operator.index(seconds)) >= 2**31:
+            raise OverflowError("Python int too large to convert to C int")
+        return round(self.set(signal.ITIMER_REAL, seconds % 2**32)[0])
+
 
 def install() -> None:
     alarm = _Alarm()
     host.handlers["terminate"] = lambda: _deliver(signal.SIGTERM)
+    replace(_signal, signal=_set_handler, getsignal=_handler_of)
     replace(
         signal,
-        signal=_set_handler,
-        getsignal=_handler_of,
         set_wakeup_fd=_set_wakeup_descriptor,
         siginterrupt=lambda number, flag: None,
         raise_signal=_raise,
         pause=_pause,
-        alarm=lambda seconds: round(alarm.set(signal.ITIMER_REAL, seconds)[0]),
+        alarm=alarm.set_whole,
         setitimer=alarm.set,
         getitimer=alarm.get,
     )

@@ -10,6 +10,7 @@ from _socket import AF_INET, AF_INET6, AF_UNIX, MSG_DONTWAIT, MSG_PEEK, SOCK_DGR
 from typing import Any, Callable, Iterable
 
 from . import descriptors, endpoints, kernel, names, sites, stdio
+from .arguments import check_socket_call, seconds_of
 from .descriptors import error
 from .endpoints import Address, Datagrams, Endpoint, PairedStream, Stream
 from .ordering import stable_hash
@@ -29,11 +30,13 @@ class Socket:
 
     def __init__(self, family: int = -1, type: int = -1, proto: int = -1, fileno: int | None = None) -> None:
         self._descriptor = -1
+        family, type, proto = map(operator.index, (family, type, proto))
         self._protocol = max(proto, 0)
         if fileno is None:
-            family = AF_INET if family == -1 else int(family)
+            family = AF_INET if family == -1 else family
             kind = SOCK_STREAM if type == -1 else type & _TYPE_MASK
-            if family not in (AF_INET, AF_INET6, AF_UNIX) or kind not in (SOCK_STREAM, SOCK_DGRAM):
+            is_known = type == -1 or 0 < type < 2**31
+            if not is_known or family not in (AF_INET, AF_INET6, AF_UNIX) or kind not in (SOCK_STREAM, SOCK_DGRAM):
                 refuse("sockets other than TCP and UDP")
             fileno = descriptors.add(Stream(family) if kind == SOCK_STREAM else Datagrams(family))
         endpoint = descriptors.get(fileno)
@@ -53,6 +56,7 @@ class Socket:
         self._open().bind(self._parse(address, "bind"))
 
     def listen(self, backlog: int = 0) -> None:
+        check_socket_call("listen", backlog)
         self._stream().listen()
 
     def _accept(self) -> tuple[int, Any]:
@@ -92,6 +96,8 @@ class Socket:
         return 0
 
     def send(self, data: Any, flags: int = 0) -> int:
+        if type(flags) is not int or flags:
+            check_socket_call("send", data, flags)
         if flags & _socket.MSG_OOB:
             refuse("urgent TCP data")
         copy = _bytes_of(data)
@@ -117,8 +123,8 @@ class Socket:
 
     def recvfrom(self, size: int, flags: int = 0) -> tuple[bytes, Any]:
         endpoint = self._open()
-        if size < 0:
-            raise ValueError("negative buffersize in recv")
+        if type(size) is not int or not 0 <= size < 2**31 or type(flags) is not int or flags:
+            check_socket_call("recv", size, flags)
         with endpoint:
             if not isinstance(endpoint, Datagrams):
                 return self._receive(size, flags), None
@@ -133,6 +139,8 @@ class Socket:
         return Socket.recvfrom(self, size, flags)[0]
 
     def recvfrom_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> tuple[int, Any]:
+        if type(nbytes) is not int or nbytes or type(buffer) not in (memoryview, bytearray):
+            check_socket_call("recv_into", buffer, nbytes, flags)
         with memoryview(buffer).cast("B") as view:
             data, source = Socket.recvfrom(self, nbytes or len(view), flags)
             view[:len(data)] = data
@@ -143,6 +151,9 @@ class Socket:
 
     def shutdown(self, how: int) -> None:
         endpoint = self._open()
+        if not isinstance(how, int) or not 0 <= how <= _socket.SHUT_RDWR:
+            check_socket_call("shutdown", how)
+            raise error(errno.EINVAL)
         if not isinstance(endpoint, Stream):
             endpoint.feed_end()
             if endpoint.remote is None:
@@ -186,6 +197,10 @@ class Socket:
     def setsockopt(self, level: int, option: int, value: Any, length: int = 0) -> None:
         if (level, option) in _REFUSED_OPTIONS:
             refuse(_REFUSED_OPTIONS[level, option])
+        if not isinstance(value, int) or abs(value) >= 2**31:
+            check_socket_call("setsockopt", level, option, value, *([length] if length else []))
+        if isinstance(value, bytes) and len(value) < 4:
+            refuse("a socket option of less than four bytes")
         self._open().options[level, option] = value
 
     def getsockopt(self, level: int, option: int, size: int = 0) -> Any:
@@ -199,15 +214,18 @@ class Socket:
         return value if isinstance(value, bytes) else bytes(size) if size else int(value)
 
     def settimeout(self, seconds: float | None) -> None:
-        if seconds is not None and seconds < 0:
-            raise ValueError("Timeout value out of range")
+        seconds = None if seconds is None else seconds_of(seconds)
+        if seconds is not None and not 0 <= seconds < 2**31 / 1000:
+            check_socket_call("settimeout", seconds)
         self._open().is_blocking = seconds is None
-        self._timeout = None if seconds is None else float(seconds)
+        self._timeout = seconds
 
     def gettimeout(self) -> float | None:
         return self._timeout
 
     def setblocking(self, flag: bool) -> None:
+        if type(flag) is not bool:
+            check_socket_call("setblocking", flag)
         Socket.settimeout(self, None if flag else 0)
 
     def getblocking(self) -> bool:
@@ -254,6 +272,8 @@ class Socket:
             refuse("Unix domain sockets")
         if not isinstance(address, tuple):
             raise TypeError(f"{call}(): AF_INET address must be tuple, not {address.__class__.__name__}")
+        if not 2 <= len(address) <= (2 if self._endpoint.family == AF_INET else 4):
+            raise TypeError("AF_INET address must be a pair (host, port)")
         port = operator.index(address[1])
         if not 0 <= port <= 65535:
             raise OverflowError(f"{call}(): port must be 0-65535.")

@@ -12,6 +12,7 @@ import weakref
 from typing import Any, Callable
 
 from . import kernel, preemption, sites, uncaught
+from .arguments import seconds_of
 from .patching import replace, replace_existing
 from .refusals import refusing
 
@@ -67,7 +68,8 @@ def _join(thread: threading.Thread, timeout: float | None = None) -> None:
         raise RuntimeError("cannot join thread before it is started")
     if strand is kernel.current:
         raise RuntimeError("cannot join current thread")
-    kernel.wait(lambda: not _is_alive(thread), [strand.joiners], timeout)
+    seconds = None if timeout is None else seconds_of(max(timeout, 0))
+    kernel.wait(lambda: not _is_alive(thread), [strand.joiners], seconds)
 
 
 def _is_alive(thread: threading.Thread) -> bool:
@@ -89,10 +91,13 @@ def _current_thread() -> threading.Thread:
     return _running[strand.ident]
 
 
-def _start_new_thread(function: Callable[..., object], args: Any, kwargs: Any = None) -> int:
+def _start_new_thread(function: Callable[..., object], args: Any, kwargs: Any = {}, /) -> int:
+    if not (callable(function) and isinstance(args, tuple) and isinstance(kwargs, dict)):
+        raise TypeError("the arguments must be a callable, a tuple and optionally a dictionary")
+
     def run() -> None:
         try:
-            function(*args, **(kwargs or {}))
+            function(*args, **kwargs)
         except SystemExit:
             pass
         except BaseException as error:
