@@ -2,14 +2,13 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
-import { extname, join, resolve } from 'node:path';
+import { dirname, extname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { Worker } from 'node:worker_threads';
 import type { BuildOptions, Metafile } from 'esbuild';
-import { orElse } from '../../base/orElse.ts';
+import { scopeOf } from '../../runtime/sandbox/packageScope.ts';
 import { Unsupported } from '../machine.ts';
-import { nearestPackageOf } from './packageFiles.ts';
 
 /** Node adds no `.ts`. It comes last, so that `startError` can say what is wrong with an import that needs it. */
 export const nodeResolution = {
@@ -40,11 +39,9 @@ export function sourceOf(path: string): Source {
   }
 }
 
-function declaredTypeOf(path: string): unknown {
+function declaredTypeOf(path: string): string | undefined {
   if (/\.[cm][jt]s$/.test(path)) return /m[jt]s$/.test(path) ? 'module' : 'commonjs';
-  const folder = nearestPackageOf(path);
-  const read = (): object => JSON.parse(readFileSync(join(folder!, 'package.json'), 'utf8')) as object;
-  return folder && Reflect.get(orElse(read, {}), 'type');
+  return scopeOf(dirname(path)).type;
 }
 
 function withoutTypes(text: string): string {

@@ -7,12 +7,12 @@ const installedPackage = /^.*[\\/]node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+(?=[\\
 
 /** The folders of the packages that `files` belong to, except the one that holds `entry`. All paths are absolute. */
 export function packageFolders(files: readonly string[], entry: string): readonly string[] {
-  // Workspaces and `npm link` leave only a link in node_modules, which the bundler has followed.
-  const folders = files.flatMap((file) => installedPackage.exec(file)?.[0] ?? nearestPackageOf(file) ?? []);
+  const folders = files.flatMap((file) => installedPackage.exec(file)?.[0] ?? linkedPackageOf(file) ?? []);
   return [...new Set(folders)].filter((folder) => !entry.startsWith(folder + sep));
 }
 
-export function nearestPackageOf(file: string): string | undefined {
+/** Workspaces and `npm link` leave only a link in node_modules, which the bundler has followed. */
+function linkedPackageOf(file: string): string | undefined {
   for (let folder = dirname(file); folder !== dirname(folder); folder = dirname(folder))
     if (existsSync(join(folder, 'package.json'))) return folder;
   return undefined;
