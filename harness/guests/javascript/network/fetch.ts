@@ -90,10 +90,10 @@ export function createFetch(
 /** Node's own `Request` is slow, so it checks only the other options. */
 function isOrdinary({ method = 'GET', redirect = 'follow', headers = {} }: RequestInit): boolean {
   return (
-    ['GET', 'PUT', 'POST', 'PATCH', 'DELETE'].includes(method) &&
-    redirect === 'follow' &&
-    Object.prototype.toString.call(headers) === '[object Object]' &&
-    Object.values(headers).every((value) => typeof value === 'string')
+    ['GET', 'HEAD', 'PUT', 'POST', 'PATCH', 'DELETE'].includes(method) &&
+    ['follow', 'manual', 'error'].includes(redirect) &&
+    ['[object Object]', '[object Headers]'].includes(Object.prototype.toString.call(headers)) &&
+    Object.values(headers).every((value) => typeof value === 'string' || typeof value === 'number')
   );
 }
 
