@@ -29,6 +29,6 @@ def seconds_of(given: Any) -> float:
 
 
 def check_socket_call(name: str, *args: Any) -> None:
-    """Calls a method of a real socket that was never opened. It must take no address, which it would look up."""
+    """Calls a real socket that was never opened. The method must take no address, which it would look up."""
     with contextlib.suppress(OSError):
         getattr(_RealSocket.__new__(_RealSocket), name)(*args)

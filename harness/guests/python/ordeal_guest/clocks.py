@@ -91,6 +91,9 @@ def _replace_datetime() -> None:
     def now(cls: type[datetime], tz: Any = None) -> datetime:
         return cls.fromtimestamp(wall_us() / 1e6, tz)
 
+    def today(cls: type[date]) -> date:
+        return cls.fromtimestamp(wall_us() / 1e6)
+
     set_member(datetime, "now", classmethod(now))
     set_member(datetime, "utcnow", classmethod(lambda cls: now(cls, timezone.utc).replace(tzinfo=None)))
-    set_member(date, "today", classmethod(lambda cls: cls.fromtimestamp(wall_us() / 1e6)))
+    set_member(date, "today", classmethod(today))

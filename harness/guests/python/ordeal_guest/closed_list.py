@@ -1,4 +1,4 @@
-"""The functions in C that a program may use as they are, in the modules for clocks, threads, sockets and files.
+"""The functions in C that stay real, in the modules for clocks, threads, sockets and files.
 
 Any other that has not been replaced is refused, so a later Python leaks no clock.
 """
@@ -75,7 +75,7 @@ def install() -> None:
     for name in _ALLOWED:
         when_imported(name, functools.partial(_close, name))
     # `os` has copied its functions from there.
-    vars(posix).update({name: vars(os)[name] for name in os.__all__ if callable(vars(posix).get(name))})
+    vars(posix).update({name: one for name, one in vars(os).items() if callable(vars(posix).get(name))})
     for kind in "amc":
         _refuse_file_time(f"st_{kind}time")
         _refuse_file_time(f"st_{kind}time_ns")

@@ -1,7 +1,6 @@
 """Signals, and the identity of the process. As in CPython, a handler runs in the main thread."""
 from __future__ import annotations
 
-import _signal  # type: ignore[import-not-found]
 import _thread
 import contextlib
 import errno
@@ -21,6 +20,8 @@ _IGNORED_BY_DEFAULT = {signal.SIGCHLD, signal.SIGCONT, signal.SIGURG, signal.SIG
 _DEFAULT_OR_IGNORED = signal.SIG_DFL, signal.SIG_IGN
 
 _handlers: dict[int, Any] = {signal.SIGINT: signal.default_int_handler, signal.SIGPIPE: signal.SIG_IGN}
+# `signal` converts the arguments, and then calls this module.
+_signal = sys.modules["_signal"]
 _real_getsignal = _signal.getsignal
 _handled = 0
 _wakeup_descriptor = -1

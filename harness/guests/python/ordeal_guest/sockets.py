@@ -35,8 +35,8 @@ class Socket:
         if fileno is None:
             family = AF_INET if family == -1 else family
             kind = SOCK_STREAM if type == -1 else type & _TYPE_MASK
-            is_known = type == -1 or 0 < type < 2**31
-            if not is_known or family not in (AF_INET, AF_INET6, AF_UNIX) or kind not in (SOCK_STREAM, SOCK_DGRAM):
+            is_known = -1 <= type < 2**31 and kind in (SOCK_STREAM, SOCK_DGRAM)
+            if not is_known or family not in (AF_INET, AF_INET6, AF_UNIX):
                 refuse("sockets other than TCP and UDP")
             fileno = descriptors.add(Stream(family) if kind == SOCK_STREAM else Datagrams(family))
         endpoint = descriptors.get(fileno)
