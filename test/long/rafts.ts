@@ -72,6 +72,8 @@ function findUnit(find: Find): Unit {
   return {
     name: `rafts: ${find.scenario} shows ${find.kind}`,
     seconds: find.kind === 'stall' ? 120 : 20,
+    // A stall takes minutes to prove, and the tests of laggards show one in CI.
+    ...(find.kind === 'stall' && { isFurther: true }),
     cores: 1,
     isPinned: true,
     lacking: () => [...lackingFor[find.server]!(), ...missingProgram('cc')],
