@@ -2,14 +2,16 @@
 import { accessSync, constants, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { InvalidArgumentError } from 'commander';
+import { orElse } from '../base/orElse.ts';
 import { messageOf } from '../contract/exit.ts';
 
 /** A file that will be written. Its folder is created now, so that a wrong path shows before the work and not after it. */
 export function outputFile(path: string): string {
+  const existing = orElse(() => statSync(path), undefined);
+  if (/(?:^|[/\\])$/.test(path) || existing?.isDirectory() === true)
+    throw new InvalidArgumentError('Expected the name of a file, not of a folder.');
   try {
     mkdirSync(dirname(path), { recursive: true });
-    const existing = statSync(path, { throwIfNoEntry: false });
-    if (existing?.isDirectory() === true) throw new Error('it is a folder');
     accessSync(existing === undefined ? dirname(path) : path, constants.W_OK);
     return path;
   } catch (error) {

@@ -151,5 +151,8 @@ HEARTBEAT_TIMEOUT y ARCHIVO_LOG. Las opciones tienen prioridad.`,
   'Expected i/n with i from 1 to n, such as 1/3.': 'Se esperaba i/n, con i entre 1 y n, como 1/3.',
   'Expected a probability of at least 0 and below 1, such as 0.01 or 1%.':
     'Se esperaba una probabilidad desde 0 y menor que 1, como 0.01 o 1%.',
+  'Expected the name of a file, not of a folder.':
+    'Se esperaba el nombre de un archivo, no el de una carpeta.',
+  '{} cannot be written: {}.': 'No se puede escribir {}: {}.',
   'Expected {} or github.': 'Se esperaba {} o github.',
 };

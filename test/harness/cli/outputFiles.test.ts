@@ -34,6 +34,19 @@ describe('the file of an output flag', function () {
     assert.match(stderr, /--reporter.*a\.xml cannot be written/);
   });
 
+  it('is refused if it names a folder, also one that does not exist yet', async () => {
+    for (const path of [folder(), `${folder()}/new/`, '']) {
+      const { code, stdout, stderr } = await runCommand(['check', history, '--report', path]);
+      assert.deepEqual([code, stdout], [254, ''], path);
+      assert.match(stderr, /--report.*not of a folder/);
+    }
+  });
+
+  it('is refused in Spanish too', async () => {
+    const { stderr } = await runCommand(['check', history, '--language', 'es', '--report', `${history}/a`]);
+    assert.match(stderr, /No se puede escribir .*\/a: /);
+  });
+
   it('may be inside a new folder of grades', () => {
     const out = join(folder(), 'grades');
     reporterFlag().parseArg!(`junit=${out}/ci/results/junit.xml`, []);
