@@ -159,7 +159,7 @@ describe('npm run check on foreign histories', () => {
     assert.deepEqual(second['anomalies'], first['anomalies']);
     await assert.rejects(check(path, path, '--export-edn', out), /takes one input file, not 2/);
     await assert.rejects(check(out, '--export-edn', out), /would overwrite the input file/);
-    await assert.rejects(check(path, '--export-edn', folder()), /cannot be written/);
+    await assert.rejects(check(path, '--export-edn', folder()), /not of a folder/);
   });
 
   it('accepts --guarantee strongest', async () => {
