@@ -145,10 +145,15 @@ export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alterna
   if (tokens.length === 0) return;
   const [text, known] = [JSON.stringify(tokens[0]), recording.mapped?.mapping.nulls ?? []];
   const nulls = [...known, ...tokens];
+  // `--initial` gives all registers the same value.
+  const ifInitial =
+    tokens.length > 1 && !hasTransactions
+      ? message('check.initial-values', { value: text, ifSo: mappingFlag({ nulls }) })
+      : message('check.initial-or-null', { value: text });
   yield {
     choice:
       removeOp === undefined
-        ? message('check.initial-or-null', { value: text })
+        ? ifInitial
         : message('check.empty-token', {
             f: removeOp,
             value: text,

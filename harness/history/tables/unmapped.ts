@@ -55,12 +55,15 @@ export function possibleErrors(mapped: MappedTable): string[] {
   });
 }
 
+/** Not across or inside words, as in `rtt_latency`, `throttling` and `released`. A lease's holder is a node. */
+const lifetimeWords = /(?<![a-z])(?:p?ttl|lease(?!.?holder))|ttl$|expir|lifetime|time.?to.?live/i;
+
 /** Columns that give some operation a time to live. Zero or less means none, as in Redis. */
 export function possibleLifetimes(mapped: MappedTable): string[] {
   const isLifetime = (cell: Json): boolean => cell !== false && !(Number(cell) <= 0);
   return unknownColumns(mapped).filter(
     (name) =>
-      /ttl(?!e)|lease(?<!release)|expir|lifetime|timetolive/.test(inEnglish(name)) &&
+      lifetimeWords.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ')) &&
       mapped.table.values(name).some(isLifetime),
   );
 }

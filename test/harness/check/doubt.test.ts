@@ -7,6 +7,7 @@ import { checkFile } from '../../../harness/check/checkFile.ts';
 import type { CheckRow } from '../../../harness/check/evaluate.ts';
 import type { CheckFileOptions } from '../../../harness/check/options.ts';
 import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
+import type { Mapping } from '../../../harness/history/tables/mapping.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { fileIn } from '../cli/check/inProcess.ts';
 
@@ -71,6 +72,21 @@ describe('doubt about a file', () => {
     assert.deepEqual([expiring('', ''), expiring('-1', '')], [false, false]);
     assert.equal(expiring('1', '', { nilRead: 'unknown' }), true);
     assert.equal(expiring('1', '', { mapping: { flags: { ttl_ms: {} } } }), false);
+  });
+
+  it('takes a column for a time to live only by a word of its name', () => {
+    const validWith = (name: string): unknown =>
+      rowOf('a.csv', [`op,value,${name},start,end`, 'write,1,3,1,2', 'read,1,3,3,4', 'read,,3,5,6']).valid;
+    for (const name of ['TTL', 'keyTtlMs', 'lease_id', 'expiresAt'])
+      assert.equal(validWith(name), 'unknown', name);
+    for (const name of ['rtt_latency', 'throttling', 'leaseholder'])
+      assert.equal(validWith(name), false, name);
+  });
+
+  it('names a flag that allows several initial values', () => {
+    const lines = ['op,key,value,start,end', 'read,x,7,1,2', 'read,y,8,3,4', 'write,x,1,5,6', 'read,x,1,7,8'];
+    const [, mapping] = /--mapping '(.*?)'/.exec(rowOf('a.csv', lines).reasons.join())!;
+    assert.equal(rowOf('a.csv', lines, { mapping: JSON.parse(mapping!) as Mapping }).valid, true);
   });
 
   it('lets each key start with a value of its own', () => {

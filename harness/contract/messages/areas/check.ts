@@ -77,6 +77,12 @@ export const checkMessages = {
     es: ({ value }) =>
       `una lectura devolvió ${value}, que nunca se escribió; si es el valor inicial, usa --initial '${value}'; si no, usa --initial null`,
   }),
+  'check.initial-values': entry<Texts<'value' | 'ifSo'>>({
+    en: ({ value, ifSo }) =>
+      `reads returned several values that were never written, such as ${value}; if those are the keys' initial values, pass ${ifSo}; if not, pass --initial null`,
+    es: ({ value, ifSo }) =>
+      `las lecturas devolvieron varios valores que nunca se escribieron, como ${value}; si son los valores iniciales de las claves, usa ${ifSo}; si no, usa --initial null`,
+  }),
   'check.omitted-zero': entry<Texts<'value' | 'ifSo' | 'otherwise'>>({
     en: ({ value, ifSo, otherwise }) =>
       `some operations have no value, which may stand for ${value}, as with Go's omitempty; if so, record it, or pass ${ifSo} to treat ${value} as null; if not, pass ${otherwise}`,
