@@ -62,6 +62,7 @@ export class Environment implements ModuleParts {
     this.clocks.install(global);
     compileAtOnce(global);
     neverCollect(global);
+    forwardRequire(global);
     const prng = machine.prng.fork('Math.random');
     global.Math.random = () => prng.next() + prng.next() / 2 ** 32;
     Object.assign(global, { process: this.process, console: this.stdio.console });
@@ -188,4 +189,15 @@ function neverCollect(global: Global): void {
     },
   });
   global.FinalizationRegistry.prototype.register = () => undefined;
+}
+
+/** A program may give its ES modules a global `require`. The bundle calls that `require$`. */
+function forwardRequire(global: Global): void {
+  Object.defineProperty(global, 'require', {
+    configurable: true,
+    get: () => global['require$'],
+    set(value: unknown) {
+      global['require$'] = value;
+    },
+  });
 }

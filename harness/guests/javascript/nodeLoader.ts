@@ -66,15 +66,21 @@ export function withNodeDefaults(code: string): string {
  */
 export async function startError(folder: string, { inputs }: Metafile): Promise<string | undefined> {
   const entry = inputs['<stdin>']!.imports[0]!.path;
-  const modules = Object.keys(inputs).filter((path) => path !== '<stdin>' && inputs[path]!.format === 'esm');
+  // esbuild counts imported JSON as a module, but Node links it only with its importer's attributes.
+  const modules = Object.keys(inputs).filter(
+    (path) => path !== '<stdin>' && inputs[path]!.format === 'esm' && inputs[path]!.with === undefined,
+  );
   const groups = [modules.filter((path) => path === entry), modules];
   const urls = groups.map((paths) => paths.map((path) => pathToFileURL(resolve(folder, path)).href));
   const [atStart, later] = modules.length > 0 ? await linkErrors(urls) : [];
   if (atStart !== undefined) return atStart;
   if (later !== undefined) throw new Unsupported(later);
-  for (const { kind, path, original = '', external } of Object.values(inputs).flatMap((one) => one.imports)) {
+  for (const imported of Object.values(inputs).flatMap((one) => one.imports)) {
+    const { kind, path, original = '', external } = imported;
+    const lacksType = path.endsWith('.json') && imported.with === undefined;
     const isCompleted = !external && original.startsWith('.') && !original.endsWith(extname(path));
-    if (isCompleted && kind === 'dynamic-import') throw new Unsupported(`import('${original}')`);
+    if ((isCompleted || lacksType) && kind === 'dynamic-import')
+      throw new Unsupported(`import('${original}')`);
     if (isCompleted && /\.[cm]?tsx?$/.test(path)) throw new Unsupported(`require('${original}')`);
   }
   return undefined;

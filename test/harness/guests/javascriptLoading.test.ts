@@ -44,6 +44,14 @@ const starting: Readonly<Record<string, Files>> = {
     'main.js': `console.log(typeof require, typeof __dirname, typeof module, (function () { return this; })());`,
     'package.json': '{ "type": "module" }',
   },
+  'an import of JSON': {
+    'main.ts': `import peers from './peers.json' with { type: 'json' }; console.log(peers);`,
+    'peers.json': '[2, 3]',
+  },
+  'a `require` that a module has made global': {
+    'main.mjs': `import './shim.mjs'; console.log(typeof require('node:fs').open);`,
+    'shim.mjs': `import { createRequire } from 'node:module'; globalThis.require = createRequire(import.meta.url);`,
+  },
   'a shebang': { main: `#!/usr/bin/env node\nconsole.log(typeof require, 'import');` },
 };
 
@@ -98,11 +106,17 @@ describe('a program that plain node starts', () => {
     await assert.rejects(simulated([written({ 'main.ts': `\n\nenum Role {}` })]), /\n {2}main\.ts:3: /);
   });
 
-  for (const source of [`import('./effect')`, `require('./effect.js')`, `import('./broken.mjs')`])
+  for (const source of [
+    `import('./effect')`,
+    `require('./effect.js')`,
+    `import('./broken.mjs')`,
+    `import('./peers.json')`,
+  ])
     it(`is rejected if Node would refuse it only later: ${source}`, async () => {
       const files = {
         'main.cjs': source,
         'effect.ts': effect,
+        'peers.json': '[]',
         'broken.mjs': `import { no } from 'node:fs';`,
       };
       await assert.rejects(simulated([written(files)]), { name: 'Unsupported' });
