@@ -36,6 +36,9 @@ interface Invocation extends Pick<CommandSetting, 'node'>, Pick<ClientCommand, '
 const outputMax = 65_536;
 /** A shorter piece may be a field or a length, which one request can have twice. */
 const requestBytesMin = 8;
+const idBytesMax = 8;
+/** Hexadecimal ids, UUIDs and decimal numbers. */
+const numbers = /[\da-f-]{8,36}|\d+/gi;
 /** By the id of the shell. A process has the listeners only once, so all its clients share these. */
 const invocations = new Map<number, Invocation>();
 const listeners = new Map<string, Promise<unknown>>();
@@ -148,14 +151,17 @@ function relay(caller: Socket): void {
 }
 
 /**
- * Whether a request may be an earlier one with another id or time: it has the same length, or shares half of its bytes at its two
- * ends. A false match only leaves the outcome unknown.
+ * Whether a request may be an earlier one with another id or time. In text, only its numbers differ, and it has words besides them.
+ * In binary, only one short field does. A false match leaves the outcome unknown.
  */
 function resembles(earlier: string, text: string): boolean {
-  let [head, tail] = [0, 0];
-  while (head < text.length && earlier[head] === text[head]) head++;
-  while (head + tail < text.length && earlier.at(-1 - tail) === text.at(-1 - tail)) tail++;
-  return earlier.length === text.length || 2 * (head + tail) >= text.length;
+  const words = text.replaceAll(numbers, '0');
+  if (/[a-z]/i.test(words) && words === earlier.replaceAll(numbers, '0')) return true;
+  if (earlier.length !== text.length) return false;
+  const differing = text.split('').flatMap((byte, at) => (byte === earlier[at] ? [] : [at]));
+  if (differing.length === 0) return true;
+  const fieldBytes = differing.at(-1)! - differing[0]! + 1;
+  return /[^\s -~]/.test(text) && fieldBytes <= Math.min(idBytesMax, text.length / 4);
 }
 
 /** Undefined if the caller is no client, or has ended already. */

@@ -105,6 +105,33 @@ describe("a program's own client", function () {
     }
   });
 
+  /** Each request is a format for printf. */
+  async function writeWith(...requests: readonly string[]): Promise<string> {
+    const port = await nodeThat((socket) => socket.write('OK\n'));
+    const steps = requests.map((request) => `printf '${request}' >&3; read -r <&3;`).join(' ');
+    return run(port, `exec 3<>/dev/tcp/${host}/${dialled}; ${steps} echo done`, { once: true });
+  }
+
+  it('cannot hide a repeat behind a UUID, a time or a binary id', async () => {
+    for (const requests of [
+      [1, 20].map((time) => `SET ${crypto.randomUUID()} cGVhcg== at ${time}`),
+      ['\\1', '\\2'].map((id) => `\\3\\0\\0${id}\\4\\0\\0\\0\\7`),
+    ])
+      await assert.rejects(writeWith(...requests), /repeat/);
+  });
+
+  it('may send different requests for one write, however alike they look', async () => {
+    const headers = 'HTTP/1.1 Host: localhost:7001 User-Agent: store-client/1.0 Accept: application/json';
+    for (const requests of [
+      ['LOGIN ana 1', 'WHERE pear1', 'SET pear 17'],
+      ['GET pear 1', 'SET pear 1'],
+      ['POST /login', 'GET /leader', 'POST /write'].map((start) => `${start} ${headers}`),
+      ['6c6f67696e20', '777269746520'],
+      ['\\1\\0\\0\\0\\4\\0\\0\\0\\0', '\\2\\0\\0\\0\\4\\0\\0\\0\\7'],
+    ])
+      assert.match(await writeWith(...requests), /done/);
+  });
+
   it('is not believed if only its greeting got a response, but needs none to its farewell', async () => {
     const port = await nodeThat((socket, line) => (line === 'HELLO\n' ? socket.write('HI\n') : socket.end()));
     await assert.rejects(run(port, `${converse('HELLO', 'GET pear')} echo not found`), /did not respond/);
