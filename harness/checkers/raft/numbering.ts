@@ -44,18 +44,20 @@ export function withOwnIndexes(samples: readonly Shown[]): readonly Shown[] {
 
 /**
  * A program that gives `logFrom` may leave it out before its first snapshot, but also where a log has no first entry, or in some
- * roles. So the logs without it are left out if they are empty, or if the node's last such log ends well before its commit index.
+ * roles. So a log without it starts at 1 only if it has entries, its node has not given the field yet, and no such log of the node
+ * ends well before its commit index. The last one alone cannot tell, since a restart resets that index. The others are left out.
  */
 export function withKnownStarts(samples: readonly Shown[]): readonly Shown[] {
   if (samples.every(({ from }) => from === undefined)) return samples;
-  const unnumbered = samples.filter(({ from, terms }) => from === undefined && (terms?.last ?? 0) > 0);
-  const lastOf = new Map(unnumbered.map((sample) => [sample.node, sample]));
   // A commit index may name the next entry.
-  const isShort = ({ terms, commit = 0 }: Shown): boolean => terms!.last + 1 < commit;
-  const whole = new Set(unnumbered.filter(({ node }) => !isShort(lastOf.get(node)!)));
-  return samples.map((sample) =>
-    sample.from !== undefined || whole.has(sample) ? sample : { ...sample, terms: undefined },
-  );
+  const isShort = ({ from, terms, commit = 0 }: Shown): boolean =>
+    from === undefined && terms !== undefined && terms.last > 0 && terms.last + 1 < commit;
+  const mayBeCompacted = new Set(samples.filter(isShort).map(({ node }) => node));
+  return samples.map((sample) => {
+    if (sample.from !== undefined) mayBeCompacted.add(sample.node);
+    const isWhole = !mayBeCompacted.has(sample.node) && sample.terms?.last !== 0;
+    return sample.from !== undefined || isWhole ? sample : { ...sample, terms: undefined };
+  });
 }
 
 /** One of these is the program's. There are several only if the samples leave open what `logFrom` names. */

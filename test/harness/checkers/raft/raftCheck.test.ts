@@ -389,8 +389,34 @@ describe('the limits of what samples prove', () => {
       [leader(1, 2, after(5, 0, 2)), leader(1, 2, after(5, 0)), ...later],
       'at index 5',
     ],
+    'the loss of a snapshot and the entry after it': [
+      [leader(1, 2, after(5, 0, 2)), leader(1, 2, after(1, 0)), ...later],
+      'at index 5',
+    ],
+    'an empty log that does not say where it starts': [
+      [leader(1, 2, after(5, 0, 2)), leader(1, 2, logOf(0)), ...later],
+    ],
     'the loss of entries that were never shown': [
-      [leader(1, 2, after(5, 0)), leader(1, 2, logOf(0)), ...later],
+      [leader(1, 2, after(5, 0)), leader(1, 2, after(1, 0)), ...later],
+    ],
+    "a follower's compacted log without logFrom, whose commit index a restart has reset": [
+      [
+        leader(2, 2, after(1, 5, 1, 1, 1, 1, 2)),
+        follower(1, 2, logOf(5, 2)),
+        restart(1),
+        ...held(follower(1, 2, logOf(0, 2))),
+        ...later,
+      ],
+    ],
+    'the same, if the node gave logFrom as leader': [
+      [
+        leader(1, 2, after(1, 5, 1, 1, 1, 1, 2)),
+        follower(2, 2, logOf(5, 1, 1, 1, 1, 2)),
+        ...held(leader(1, 2, after(5, 5, 2))),
+        restart(1),
+        ...held(follower(1, 2, logOf(0, 2))),
+        ...later,
+      ],
     ],
     'an acknowledged entry lost in a restart': [
       [...held(follower(1, 3, logOf(0, 1, 2, 3))), restart(1), follower(1, 3, logOf(0, 1, 2)), ...later],
