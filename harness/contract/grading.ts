@@ -265,6 +265,8 @@ export interface ItemGrade extends Coded {
   readonly trials: readonly GradedTrial[];
   /** Violations that were seen during this item, and for which no item takes points. */
   readonly uncharged?: readonly GradedTrial[];
+  /** It has kept points that a complete search might have taken. Only 1.2.0 and earlier gave those. */
+  readonly mayBeTooHigh?: true;
 }
 
 export interface SubmissionGrade {

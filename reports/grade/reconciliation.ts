@@ -4,6 +4,7 @@ import {
   outdoneDecisions,
   overriddenDecisions,
   staleDecisions,
+  undecidedItems,
 } from '../../harness/contract/decisions.ts';
 import type { FinalScore, NotEntered } from '../../harness/contract/enteredMark.ts';
 import type { Gradebook, SubmissionGrade } from '../../harness/contract/grading.ts';
@@ -40,6 +41,7 @@ type List =
   | 'ungraded'
   | 'unreadable'
   | 'neverRan'
+  | 'cutShort'
   | 'dropped'
   | 'notReturned'
   | 'unmatched'
@@ -77,6 +79,7 @@ const english: Words = {
     ungraded: 'Not graded yet',
     unreadable: 'No points, because the files cannot be used',
     neverRan: 'No points, because the program does not build or start',
+    cutShort: 'The mark may be too high, because the search was cut short (the report says why)',
     dropped: 'Earlier grades removed, because their submissions were not in this grading',
     notReturned:
       'Not in moodle-feedback.zip, because the recipient is unknown or in doubt (the reports are in student-reports)',
@@ -113,6 +116,8 @@ const spanish: Words = {
     ungraded: 'Aún sin calificar',
     unreadable: 'Sin puntos, porque no se pueden usar los archivos',
     neverRan: 'Sin puntos, porque el programa no compila o no arranca',
+    cutShort:
+      'La nota puede ser demasiado alta, porque la búsqueda no se completó (el informe indica por qué)',
     dropped: 'Notas anteriores eliminadas, porque sus entregas no estaban en esta evaluación',
     notReturned:
       'Fuera de moodle-feedback.zip, porque el destinatario es desconocido o dudoso (los informes están en student-reports)',
@@ -202,6 +207,11 @@ export function accountOf(book: Gradebook, language: string): Account {
     ungraded,
     unreadable: undecided.flatMap((grade) => unreadableText(grade, language)),
     neverRan: undecided.flatMap(neverRanText),
+    cutShort: submissions
+      .filter(
+        (grade) => grade.decision === undefined && undecidedItems(grade).some((item) => item.mayBeTooHigh),
+      )
+      .map(({ name }) => name),
     unmatched: roster?.unmatched ?? [],
     missing,
     contradictions: (roster?.contradictions ?? []).map((one) => contradictionText(one, language)),

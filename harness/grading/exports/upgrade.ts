@@ -1,8 +1,17 @@
 /** Brings the gradebook of an earlier release into today's form. No score changes. */
 import { createHash } from 'node:crypto';
-import type { Gradebook, GradedTrial, Rubric, SubmissionGrade, Text } from '../../contract/grading.ts';
+import { originalItem } from '../../contract/decisions.ts';
+import type {
+  Gradebook,
+  GradedTrial,
+  ItemGrade,
+  Rubric,
+  SubmissionGrade,
+  Text,
+} from '../../contract/grading.ts';
 import type { Coded } from '../../contract/messages/index.ts';
 import { readerOf } from '../../contract/messages/stored.ts';
+import { searchName } from '../../contract/statement.ts';
 import { rubricHash } from '../rubrics/identity.ts';
 
 const read = readerOf('history', 'refusal', 'gradebook');
@@ -13,9 +22,21 @@ export function upgradeGradebook(stored: Omit<Gradebook, 'reconciliation'> & Par
   const book = { ...stored, reconciliation: stored.reconciliation ?? uncounted };
   const submissions = book.submissions.map((submission) => ({
     ...withCodes(withEntered(submission, book)),
-    items: submission.items.map((item) => ({ ...withCodes(item), trials: item.trials.map(withCodes) })),
+    items: submission.items.map((item) => ({
+      ...withCodes(withDoubt(item)),
+      trials: item.trials.map(withCodes),
+    })),
   }));
   return { ...book, submissions };
+}
+
+/** Until 1.2.0, an item kept its points if its search was cut short, as by a crash. Such a search now has a `cause`. */
+function withDoubt(item: ItemGrade): ItemGrade {
+  const isCutShort = ({ name, outcome, whyNotSimulated, cause }: GradedTrial): boolean =>
+    name === searchName && outcome === 'undecided' && whyNotSimulated !== undefined && cause === undefined;
+  return originalItem(item).points > 0 && item.trials.some(isCutShort)
+    ? { ...item, mayBeTooHigh: true }
+    : item;
 }
 
 /** Before 1.1.0, a gradebook stored neither its language nor the marks that it entered, which it rounded with `toFixed`. */

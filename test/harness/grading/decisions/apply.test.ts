@@ -2,7 +2,12 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitCodeOf, gradesSummary } from '../../../../harness/cli/grade/summary.ts';
-import type { Gradebook, ItemGrade, SubmissionGrade } from '../../../../harness/contract/grading.ts';
+import type {
+  Gradebook,
+  GradedTrial,
+  ItemGrade,
+  SubmissionGrade,
+} from '../../../../harness/contract/grading.ts';
 import { searchName } from '../../../../harness/contract/statement.ts';
 import { decideGrades } from '../../../../harness/grading/decisions/decide.ts';
 import { loadDecisions } from '../../../../harness/grading/decisions/load.ts';
@@ -104,6 +109,26 @@ describe("the teacher's decisions", () => {
       assert.doesNotMatch(JSON.stringify(output), /withheld/);
     }
     assert.doesNotMatch(read('index.html'), /<td class="open"/);
+  });
+
+  it('end the warning about points that 1.2.0 gave after a search was cut short', () => {
+    const search = {
+      name: searchName,
+      outcome: 'undecided',
+      whyNotSimulated: 'x',
+      seconds: 1,
+      repeat: '',
+    } as const;
+    const stored = (trial: GradedTrial): readonly SubmissionGrade[] => {
+      write([submissionGrade('cy', [itemGrade('reads', 10, { trials: [trial] })])], []);
+      return readGradebook(folder())!.submissions;
+    };
+    assert.doesNotMatch(summary(write(stored({ ...search, cause: { kind: 'crash' } }), [])), /too high/);
+    const grades = stored(search);
+    assert.match(summary(write(grades, [])), /may be too high.*cy/s);
+    assert.match(read('grades.csv'), /^cy,10,10,/m);
+    for (const subject of ['reads', 'total'])
+      assert.doesNotMatch(summary(write(grades, [`cy,${subject},10,Read it`])), /too high/);
   });
 
   it('replace the points that a blocked item kept, without calling it a mistake', () => {
