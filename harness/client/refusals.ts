@@ -77,8 +77,9 @@ export class RefusalReader {
 
   read(attempt: Attempt): Denial | undefined {
     const { action, outcome } = attempt;
-    if (meaningful[action.kind] === undefined) return undefined;
     const declared = this.declaredFor(attempt);
+    if (declared && isPrintedMissing(attempt)) return declared.absent === undefined ? {} : undefined;
+    if (meaningful[action.kind] === undefined) return undefined;
     const found = declared ? { refusal: this.declaredMeaning(declared, attempt) } : this.meaningOf(attempt);
     const { refusal, assumed } = found;
     const isFalse = outcome.kind === 'ok' && outcome.result === false && action.kind !== 'call';
@@ -94,12 +95,9 @@ export class RefusalReader {
     return isFalse || declared || assumed ? { assumed } : undefined;
   }
 
-  /** Many clients print the same for a missing key as for a node that cannot tell. So that is assumed, unless the manifest declares it. */
+  /** Many clients print the same for a missing key as for a node that cannot tell. So that is assumed, unless the read has `refusals`. */
   assumedAbsence(attempt: Attempt): AssumedRefusal | undefined {
-    const { action, response, outcome } = attempt;
-    const isMissing = action.kind === 'read' && outcome.kind === 'ok' && outcome.result === null;
-    if (!isMissing || !response.isPrinted || this.declaredFor(attempt)?.absent !== undefined)
-      return undefined;
+    if (!isPrintedMissing(attempt) || this.declaredFor(attempt) !== undefined) return undefined;
     return { refusal: 'absent', response: { body: { error: printedMissing } }, otherwise: 'fail' };
   }
 
@@ -227,4 +225,9 @@ export function quotationOf(profile: ApiProfile, { kind }: Action, response: Ans
   if (profile.name === 'operations' || isMaelstrom)
     return encodeError({ code: 'rejected', why: textOf(said) });
   return `${response.status} ${textOf(said)}`.trim();
+}
+
+function isPrintedMissing({ action, response, outcome }: Attempt): boolean {
+  const isMissing = action.kind === 'read' && outcome.kind === 'ok' && outcome.result === null;
+  return isMissing && response.isPrinted === true;
 }

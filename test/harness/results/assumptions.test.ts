@@ -58,15 +58,24 @@ describe("a missing key that a program's own client reports", () => {
   const folder = temporaryFolder();
   const declared = { absent: { body: { error: printedMissing } } };
 
-  function assumedOf(isPrinted: boolean, result: number | null, refusals?: typeof declared) {
+  function readingOf(isPrinted: boolean, result: number | null, refusals?: Partial<typeof declared>) {
     const read = { method: 'POST', path: '/read', ...(refusals && { refusals }) } as const;
-    return new RefusalReader({ ...operationsProfile, operations: { read } }).assumedAbsence({
+    const reader = new RefusalReader({ ...operationsProfile, operations: { read } });
+    const attempt = {
       action: { kind: 'read', key: 'k' },
       response: { kind: 'answer', status: 200, body: { result }, ...(isPrinted && { isPrinted }) },
       outcome: { kind: 'ok', result },
       hasRoute: true,
-    });
+    } as const;
+    return { assumed: reader.assumedAbsence(attempt), denial: reader.read(attempt) };
   }
+  const assumedOf = (...given: Parameters<typeof readingOf>) => readingOf(...given).assumed;
+
+  it('is a failed read if the manifest opts out', () => {
+    assert.deepEqual(readingOf(true, null, {}), { assumed: undefined, denial: {} });
+    for (const kept of [readingOf(true, 1, {}), readingOf(false, null, {}), readingOf(true, null, declared)])
+      assert.deepEqual(kept, { assumed: undefined, denial: undefined });
+  });
 
   it('is assumed, unless the manifest declares it', () => {
     assert.equal(assumedOf(true, null)?.otherwise, 'fail');
