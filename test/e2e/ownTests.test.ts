@@ -151,9 +151,13 @@ describe('a user’s own test', () => {
       const { port } = server.address() as AddressInfo;
       const file = write(`nodes: ['http://127.0.0.1:${port}'], setup: (url) => fetch(url + '/setup'),`);
       const flags = ['--repeat', '5', '--seed', '7', '--time-limit', '0.5', '--out', folder(), '--json'];
+      const junit = join(folder(), 'junit.xml');
+      flags.push('--reporter', `junit=${junit}`);
       const { code, stdout, stderr } = await runCommand(['jepsen', '--system', file, ...flags]);
       const result = JSON.parse(stdout) as RunResult;
       assert.deepEqual([code, result.seed, runs], [1, 8, 2], stderr);
+      const [first, ...later] = new Set(readFileSync(junit, 'utf8').match(/(?<=classname=")[^"]*/g));
+      assert.deepEqual(later, [`${first} run 2`]);
       const unnamed = await runCommand(['check', result.folder]);
       assert.equal(unnamed.code, 2);
       assert.match(unnamed.stdout + unnamed.stderr, /--spec \S+ping\.mjs/);

@@ -72,7 +72,9 @@ async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Pro
     ({ interrupted, result } = progress);
     if (flags.json !== true && result.problem === undefined)
       print(verdictText(progress, language, settings.test));
-    suites.push(suiteOfRun(result, (performance.now() - startedMs) / 1000, progress.explanation, language));
+    const suite = suiteOfRun(result, (performance.now() - startedMs) / 1000, progress.explanation, language);
+    // Some CI servers merge tests of the same name, so that a pass can hide a failure.
+    suites.push(suites.length === 0 ? suite : { ...suite, name: `${suite.name} run ${suites.length + 1}` });
     startedMs = performance.now();
   };
   const stop = stopOnSignals(() => live?.note(words.healing));
