@@ -164,6 +164,20 @@ export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alterna
   };
 }
 
+/** A start that goes against the conventions of Jepsen's tests. It casts no doubt on a violation, but the user is told how to state it. */
+export function* unusualStarts(input: CheckInput, valid: boolean): Iterable<Alternative> {
+  const { history, spec } = input;
+  const hasRegisters = isKeyValue(history, spec) || spec.name === 'rw-register';
+  if (valid || !isInitialUnspecified(input) || !hasRegisters) return;
+  const [id] = [...valueFlow(history, spec).unwritten].find(([, isEarly]) => isEarly) ?? [];
+  if (id === undefined) return;
+  const initial = history.events.values.get(id);
+  yield {
+    choice: message('check.maybe-initial', { value: JSON.stringify(initial) }),
+    apply: remapped(input, { spec: spec.name, initial }),
+  };
+}
+
 /** The first response from a counter or a collection may show data from before the history. */
 export function* initialStates(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const { history, spec } = input;

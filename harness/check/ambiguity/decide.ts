@@ -3,7 +3,7 @@
  * reason has both results and the flag that settles it. A reading whose check gives up confirms nothing.
  */
 import { unknownVerdict } from '../../contract/verdict.ts';
-import { joined, message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
+import { joined, message, phrase, phraseOf, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 import { withCodedAnomalies } from '../../verdict/codedAnomalies.ts';
@@ -22,6 +22,7 @@ import {
   missingOperations,
   nullTokens,
   statusColumns,
+  unusualStarts,
   writeOrders,
   type Alternatives,
 } from './alternatives.ts';
@@ -65,8 +66,10 @@ export function decide(input: CheckInput, effort: Effort): CheckedFile {
   const pointless = new Set<Phrase>();
   const doubt = firstDoubt(input, asRead.valid, kinds, effort, pointless);
   if (doubt !== undefined) return withoutVerdict(input, reasonOf(doubt, asRead), milliseconds);
-  if (pointless.size === 0) return result;
+  const hint = firstDoubt(input, asRead.valid, [unusualStarts], effort);
+  if (pointless.size === 0 && hint === undefined) return result;
   const warnings = result.input.warnings.filter((warning) => !pointless.has(warning));
+  if (hint !== undefined) warnings.push(phrase`${input.recording.source.path}: ${hint.choice}`);
   return checkedFileOf({ ...result.input, warnings }, result.outcome, milliseconds);
 }
 

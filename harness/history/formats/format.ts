@@ -21,7 +21,7 @@ export interface HistoryRead {
   readonly history: History;
   /** Irregularities that were tolerated, one sentence each. */
   readonly warnings: readonly string[];
-  /** Set if something that may be an operation could not be read: what that is. A warning has its line. */
+  /** Set if something that may be an operation could not be read: where, as in `a.log:5, 9`. */
   readonly skipped?: string;
   /** Set if invocation times are missing, so that only the order within each process is known. */
   readonly isTimeless?: boolean;

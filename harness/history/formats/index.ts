@@ -110,7 +110,7 @@ export function readHistoryFile(
     const notes = logs?.warningsFor(file, lineOfGiven, isTimeless) ?? [];
     const read = {
       ...given,
-      ...(logs?.skipped && { skipped: logs.skipped }),
+      ...logs?.skipped(file, lineOfGiven),
       warnings: [...given.warnings, ...notes],
     };
     if (logs) lineOf = (index) => lineOfGiven(logs.origin[index] ?? index);

@@ -20,7 +20,7 @@ const example = "'INFO  jepsen.util - 3 :invoke :read nil'";
 export function readJepsenLog(file: string, given: ByteSource): HistoryRead {
   const { read, seen, unchecked } = jepsenLines(file, given, operation, example, defaultReading);
   if (seen.operations > 0 || seen.other === undefined)
-    return { ...read, ...unchecked.skipped, warnings: [...read.warnings, ...unchecked.warnings(file)] };
+    return { ...read, ...unchecked.skipped(file), warnings: [...read.warnings, ...unchecked.warnings(file)] };
   if (!logLine.test(seen.other.text))
     throw new HistoryFileError(
       file,

@@ -34,7 +34,7 @@ export function readJson(
   unchecked = new Unchecked(),
 ): HistoryRead {
   const read = readObjects(file, source, mapping, unchecked);
-  return { ...read, ...unchecked.skipped, warnings: [...read.warnings, ...unchecked.warnings(file)] };
+  return { ...read, ...unchecked.skipped(file), warnings: [...read.warnings, ...unchecked.warnings(file)] };
 }
 
 function readObjects(

@@ -19,12 +19,13 @@ import { Unchecked } from './unchecked.ts';
 /** Client operations other than sends and polls. None of them changes a log. */
 const controlOps: ReadonlySet<string> = new Set(['assign', 'subscribe', 'crash', 'debug-topic-partitions']);
 
-export interface SingleLogs extends Pick<HistoryRead, 'skipped'> {
+export interface SingleLogs {
   readonly history: History;
   /** The original index of each event. */
   readonly origin: readonly number[];
   /** `lineOf` takes an original index. */
   warningsFor(file: string, lineOf: (index: number) => number, isTimeless: boolean): string[];
+  skipped(file: string, lineOf: (index: number) => number): Pick<HistoryRead, 'skipped'>;
 }
 
 interface Transaction {
@@ -47,7 +48,7 @@ export function asLogs(given: History, marks?: ConsumerMarks): SingleLogs | unde
   }
   return {
     ...split(given, transactions, marks),
-    ...unchecked.skipped,
+    skipped: (file, lineOf) => unchecked.skipped(file, lineOf),
     warningsFor: (file, lineOf, isTimeless) => {
       if (isTimeless) unchecked.add('transactions as a whole, because the file has no invocations');
       if (marks === undefined && given.events.fNames.find('assign') !== noName)

@@ -49,7 +49,7 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
           const { warnings = [] } =
             part.format === csv ? withoutTotals(Table.of(part.file, rows), mapping?.columns) : {};
           notes.push(...warnings, ...unchecked.warnings(part.file));
-          Object.assign(unread, unchecked.skipped);
+          Object.assign(unread, unchecked.skipped(part.file));
           return rows
             .slice(0, rows.length - warnings.length)
             .map(({ line, fields }) => ({ line: at * linesPerFile + line, fields }));

@@ -15,7 +15,7 @@ export const skippedOperation = 'a line that resembles an operation, but is not 
 
 export class Unchecked {
   private readonly found = new Map<string, { readonly place: number | undefined; count: number }>();
-  private firstSkipped: string | undefined;
+  private readonly skippedPlaces = new Set<number>();
 
   /** Counts one occurrence. `place` is a line, or whatever `warnings` can convert to one. */
   add(what: string, place?: number): void {
@@ -27,13 +27,14 @@ export class Unchecked {
 
   /** Counts what may be an operation or its result, so that no verdict stands without it. */
   addOperation(what: string, place: number): void {
-    this.firstSkipped ??= what;
+    if (this.skippedPlaces.size < listedMax) this.skippedPlaces.add(place);
     this.add(what, place);
   }
 
-  /** What `HistoryRead` says about the first of those. */
-  get skipped(): { readonly skipped?: string } {
-    return this.firstSkipped === undefined ? {} : { skipped: this.firstSkipped };
+  /** What `HistoryRead` says about the first few of those. */
+  skipped(file: string, lineOf: (place: number) => number = (line) => line): { readonly skipped?: string } {
+    const lines = [...this.skippedPlaces].map(lineOf);
+    return lines.length === 0 ? {} : { skipped: `${file}:${lines.join(', ')}` };
   }
 
   /** Counts a field of a response that the reader ignored, unless it says nothing about the data. */

@@ -74,6 +74,54 @@ describe('doubt about a file', () => {
     assert.equal(expiring('1', '', { mapping: { flags: { ttl_ms: {} } } }), false);
   });
 
+  /** The options of the last `--mapping` that the reason advises. */
+  function advisedBy({ reasons }: CheckRow): CheckFileOptions {
+    const [, mapping] = [...reasons.join().matchAll(/--mapping '(.*?)'/g)].at(-1)!;
+    return { mapping: JSON.parse(mapping!) as Mapping };
+  }
+
+  it('lets no time to live excuse a read of what was never stored', () => {
+    const set = (elements: string): unknown =>
+      rowOf('a.csv', ['op,value,ttl,start,end', 'add,1,9,1,2', 'add,2,9,3,4', `read,"${elements}",,5,6`])
+        .valid;
+    assert.deepEqual(['[2]', '[1,2,99]', '[1,2]'].map(set), ['unknown', false, true]);
+    const register = (last: string): unknown =>
+      rowOf('a.csv', [
+        'op,value,ttl,start,end',
+        'write,1,9,1,2',
+        'cas,"[1,2]",9,3,4',
+        'read,2,,5,6',
+        `read,${last},,7,8`,
+      ]).valid;
+    assert.deepEqual(['', '99'].map(register), ['unknown', false]);
+  });
+
+  it('advises only flags that settle a lock with leases', () => {
+    const lines = ['op,value,lease,start,end', 'acquire,a,9,1,2', 'acquire,b,9,30,40'];
+    const row = rowOf('a.csv', lines);
+    assert.match(row.reasons.join(), /your own --spec/);
+    assert.doesNotMatch(row.reasons.join(), /--nil-read/);
+    assert.deepEqual([row.valid, rowOf('a.csv', lines, advisedBy(row)).valid], ['unknown', false]);
+  });
+
+  it('names a flag that dismisses a column which is always false', () => {
+    for (const name of ['won', 'dry_run', 'forwarded', 'slow']) {
+      const rows = ['write,1,1,2', 'cas,"[1,2]",3,4', 'read,2,5,6'].map((row) => `${row},false`);
+      const lines = [`op,value,start,end,${name}`, ...rows];
+      const row = rowOf('a.csv', lines);
+      assert.deepEqual([row.valid, rowOf('a.csv', lines, advisedBy(row)).valid], ['unknown', true], name);
+    }
+  });
+
+  it('convicts a register in EDN that starts at 5, and names --initial if that would help', () => {
+    const lines = [read(5), write(1), read(1)];
+    const { valid, warnings } = rowOf('a.edn', lines);
+    assert.equal(valid, false);
+    assert.match(warnings.join(), /pass --initial '5'/);
+    assert.equal(rowOf('a.edn', lines, { initial: 5 }).valid, true);
+    assert.deepEqual(rowOf('a.edn', [...lines, read(5)]).warnings, []);
+  });
+
   it('takes a column for a time to live only by a word of its name', () => {
     const validWith = (name: string): unknown =>
       rowOf('a.csv', [`op,value,${name},start,end`, 'write,1,3,1,2', 'read,1,3,3,4', 'read,,3,5,6']).valid;
@@ -125,6 +173,13 @@ describe('doubt about a file', () => {
     assert.equal(rowOf('a.log', [...log, 'INFO  jepsen.core - done']).valid, true);
     const { valid, reasons } = rowOf('a.log', [...log, 'INFO  client - 1 :ok :read 2']);
     assert.equal(valid, 'unknown');
-    assert.match(reasons.join(), /a line that resembles an operation.*correct or remove/);
+    assert.match(reasons.join(), /a\.log:5: .*write it like the others; if not, delete it/);
+    assert.equal(
+      rowOf('a.log', [...log, 'INFO  jepsen.util - 1 :invoke :read nil', 'INFO  jepsen.util - 1 :ok :read 2'])
+        .valid,
+      false,
+    );
+    const stray = 'INFO  client - 1 :ok :read 2';
+    assert.match(rowOf('a.log', [...log, stray, ...log, stray]).reasons.join(), /a\.log:5, 10: /);
   });
 });

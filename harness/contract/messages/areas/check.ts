@@ -43,9 +43,10 @@ export const checkMessages = {
       'los eventos se leyeron en el orden del archivo, pero sus tiempos dan otro; usa --sort file o --sort time',
   }),
   'check.skipped-operation': entry<Texts<'skipped'>>({
-    en: ({ skipped }) => `the file has ${skipped}; correct or remove the line that the warning names`,
+    en: ({ skipped }) =>
+      `${skipped}: what may be an operation could not be read; if it is one, write it like the others; if not, delete it and check again`,
     es: ({ skipped }) =>
-      `el archivo tiene algo que no se pudo leer (${skipped}); corrige o elimina la línea que indica el aviso`,
+      `${skipped}: no se pudo leer algo que puede ser una operación; si lo es, escríbela como las demás; si no, elimínalo y vuelve a comprobar`,
   }),
   'check.uninvoked-update': entry<{ f: string; index: number }>({
     en: ({ f, index }) =>
@@ -251,11 +252,23 @@ export const checkMessages = {
     es: ({ log, merged }) =>
       `solo un sistema sin líder puede dejar que una escritura confirmada pierda frente a otra anterior; si es el caso, usa ${merged}; si tiene un líder o un único log, usa ${log}`,
   }),
+  'check.maybe-initial': entry<Texts<'value'>>({
+    en: ({ value }) =>
+      `a read returned ${value}, which was never written; if that is the initial value, pass --initial '${value}'`,
+    es: ({ value }) =>
+      `una lectura devolvió ${value}, que nunca se escribió; si es el valor inicial, usa --initial '${value}'`,
+  }),
   'check.nil-reads': entry({
     en: () =>
       'reads that returned nil were ignored, as in Knossos; if nil means that the key was empty, pass --nil-read value; if it says nothing, pass --nil-read unknown',
     es: () =>
       'se ignoraron las lecturas que devolvieron nil, como en Knossos; si nil significa que la clave estaba vacía, usa --nil-read value; si no dice nada, usa --nil-read unknown',
+  }),
+  'check.lifetime-needs-spec': entry<Texts<'name' | 'otherwise'>>({
+    en: ({ name, otherwise }) =>
+      `column '${name}' may mean that data expires; if it does, pass your own --spec, since no built-in one has expiry; if nothing expires, pass ${otherwise}`,
+    es: ({ name, otherwise }) =>
+      `la columna '${name}' puede significar que los datos caducan; si es así, usa tu propia --spec, porque ninguna de las incluidas tiene caducidad; si nada caduca, usa ${otherwise}`,
   }),
   'check.lifetime-column': entry<Texts<'name' | 'otherwise'>>({
     en: ({ name, otherwise }) =>
