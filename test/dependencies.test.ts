@@ -33,7 +33,8 @@ function packagesOf(folders: readonly string[]): ReadonlySet<string> {
       .map((file) => join(folder, file)),
   );
   const staticImport = /^(?:import|export)(?!\s+type)[^;'"]*?from\s+['"]([^'"]+)['"]/gm;
-  const dynamicImport = /\bimport\(\s*'([^']+)'\s*\)/g;
+  // A message that quotes a program's import has a placeholder.
+  const dynamicImport = /\bimport\(\s*'([^'$]+)'\s*\)/g;
   const named = files
     .map((file) => readFileSync(file, 'utf8'))
     .flatMap((text) => [...text.matchAll(staticImport), ...text.matchAll(dynamicImport)]);

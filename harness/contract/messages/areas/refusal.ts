@@ -312,6 +312,18 @@ export const refusalMessages = {
     en: () => 'sockets other than TCP and UDP',
     es: () => 'sockets que no sean TCP o UDP',
   }),
+  'lookup-port': entry<Texts<'port'>>({
+    en: ({ port }) => `getaddrinfo with the port ${port}`,
+    es: ({ port }) => `getaddrinfo con el puerto ${port}`,
+  }),
+  'long-timeout': entry({
+    en: () => 'a timeout of more than 24 days',
+    es: () => 'un tiempo de espera de más de 24 días',
+  }),
+  'short-socket-option': entry({
+    en: () => 'a socket option of less than four bytes',
+    es: () => 'una opción de socket de menos de cuatro bytes',
+  }),
   'urgent-data': entry({
     en: () => 'urgent TCP data',
     es: () => 'datos urgentes de TCP',
