@@ -26,7 +26,11 @@ let server: ReturnType<Language['load']> | undefined;
 /** The cells differ only in the server's environment, so they share its compiled code. */
 function loadNode(): ReturnType<Language['load']> {
   const folder = resolve(settings.submission);
-  return (server ??= javascript.load(resolve(folder, 'server.mjs'), { command: [], folder, env: {} }));
+  return (server ??= javascript.load(resolve(folder, 'server.mjs'), {
+    command: ['node', 'server.mjs'],
+    folder,
+    env: {},
+  }));
 }
 
 /** A campaign that ends as soon as `isEnough`. */
