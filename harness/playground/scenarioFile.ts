@@ -13,7 +13,7 @@ export function scenarioFileOf({ session, run: { plan } }: Playground): Scenario
       ...{ seed, profile: plan.simProfile.name, timing: 0, options: [], nodes, concurrency },
       world: { stream: seedOf(plan.prng), ...plan.personality },
       timeLimitMs: session.endUs / 1000,
-      script: plan.script,
+      script: { kind: 'session', steps: session.moves },
       ...{ faults: [], schedule: [], operations: null, rate: null, hasFinalReads: true },
     },
   };
