@@ -10,11 +10,20 @@ export function scenarioFileOf({ session, run: { plan } }: Playground): Scenario
     version: 2,
     options: { ...options, workload, timeLimit: Math.ceil(session.endUs / 1e6) },
     scenario: {
-      ...{ seed, profile: plan.simProfile.name, timing: 0, options: [], nodes, concurrency },
+      seed,
+      profile: plan.simProfile.name,
+      timing: 0,
+      options: [],
+      nodes,
+      concurrency,
       world: { stream: seedOf(plan.prng), ...plan.personality },
       timeLimitMs: session.endUs / 1000,
       script: { kind: 'session', steps: session.moves },
-      ...{ faults: [], schedule: [], operations: null, rate: null, hasFinalReads: true },
+      faults: [],
+      schedule: [],
+      operations: null,
+      rate: null,
+      hasFinalReads: true,
     },
   };
 }

@@ -94,9 +94,20 @@ export function drawSeed(campaign: Campaign<System>, seed: number): DrawnSeed {
   const hasEpilogue = campaign.test === undefined;
   return {
     scenario: {
-      ...{ seed, profile: simProfile.name, world, timing: 0, options, nodes, concurrency },
+      seed,
+      profile: simProfile.name,
+      world,
+      timing: 0,
+      options,
+      nodes,
+      concurrency,
       timeLimitMs: config.timeLimitSeconds * 1000,
-      ...{ script, faults, schedule, operations: null, rate, bursts },
+      script,
+      faults,
+      schedule,
+      operations: null,
+      rate,
+      bursts,
       hasFinalReads: true,
       demandsCatchUp: hasEpilogue,
       asksEdgeCases: hasEpilogue && campaign.skipsEdgeCases !== true,
@@ -105,7 +116,9 @@ export function drawSeed(campaign: Campaign<System>, seed: number): DrawnSeed {
     },
     intent: {
       config: { faultIntervalSeconds, ...(failover && { failover }) },
-      ...{ profileFaults, defaultFaults, isMeasured },
+      profileFaults,
+      defaultFaults,
+      isMeasured,
     },
   };
 }
