@@ -205,7 +205,7 @@ export interface Start {
   /** For a one-way partition: only messages from the `from` nodes to the `to` nodes are cut. */
   readonly from?: Group;
   readonly to?: Group;
-  readonly mode?: 'hold' | 'drop' | 'reset';
+  readonly mode?: 'hold' | 'silent' | 'drop' | 'reset';
   readonly offsetMs?: number;
   /** For `kill`: the node restarts without its data. */
   readonly erases?: true;

@@ -1,8 +1,6 @@
 /**
- * Cuts the links between groups of nodes; clients still reach every node. Held messages arrive after healing, dropped
- * messages never arrive and reset their connection, and a reset fails every connection immediately. The last two also
- * refuse new connections. A one-way cut `from` → `to` affects every message in that direction, including responses to
- * requests from `to`.
+ * Cuts the links between groups of nodes; clients still reach every node. `LinkRule` says what each mode does to messages and
+ * connections. A one-way cut `from` → `to` affects every message in that direction, including responses to requests from `to`.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
@@ -14,7 +12,8 @@ import { namedLinks, namesLinks, withinRole } from './roles.ts';
 import { cutOf, cutOff, shapes, shapesFor, type Cut, type Shape } from './shapes.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets } from './targets.ts';
 
-const modes = ['hold', 'drop', 'reset'] as const;
+const drawnModes = ['hold', 'drop', 'reset'] as const;
+const modes = [...drawnModes, 'silent'] as const;
 
 /** Most bugs involve the leader, so isolating it has the highest weight. */
 const weights: Readonly<Record<Shape, number>> = {
@@ -39,7 +38,7 @@ export const partition: Fault = {
   generate: (prng, { nodes, aim }) => {
     const possible = shapesFor(nodes.length);
     const picked = pickWeighted(prng, weights);
-    const mode = prng.pick(modes);
+    const mode = prng.pick(drawnModes);
     if (aim === 'leader') return { shape: 'isolate-leader', mode };
     return { shape: possible.includes(picked) ? picked : 'isolate-leader', mode };
   },

@@ -42,7 +42,7 @@ function reaches(look: Look, at: readonly number[], sum: number): readonly Step[
 }
 
 /** The node's requests arrive, but it gets no responses. So it sends its first increment again, along with the second. */
-function unanswered(node: number, mode: 'reset' | 'drop'): readonly Step[] {
+function unanswered(node: number, mode: 'reset' | 'drop' | 'silent'): readonly Step[] {
   const others = nodes.filter((other) => other !== node);
   return [
     { start: 'partition', from: others, to: [node], mode },
@@ -93,7 +93,7 @@ const onceSteps: readonly Step[] = [
   // Nodes that exchange nothing count nothing twice.
   ...reaches(atLeast(agreesAtLast), [2], 1),
   ...unanswered(2, 'drop'),
-  ...unanswered(3, 'reset'),
+  ...unanswered(3, 'silent'),
   // One peer confirms an increment, and the other does not.
   isolate(2),
   { ...add(1, 4), ...unjudged },

@@ -192,7 +192,7 @@ const handoffSteps: readonly Step[] = [
     overwriteGapMs,
   }),
   // The delivery fails only after the write was acknowledged.
-  isolate(3, 'drop'),
+  isolate(3, 'silent'),
   write(1, 'silent', 1),
   timeouts,
   heal,

@@ -10,7 +10,7 @@ export function after(node: number): number {
   return (node % nodes.length) + 1;
 }
 
-/** In mode `reset`, a connection fails at once. In mode `drop`, it fails once its data is lost. In mode `hold`, the peer is silent. */
+/** In modes `reset` and `drop`, a request fails at once. In modes `hold` and `silent` it gets no response, and in `hold` it arrives later. */
 export function isolate(node: number, mode: Start['mode'] = 'reset'): Start {
   return { start: 'partition', nodes: [node], mode, as: `isolate-${node}` };
 }

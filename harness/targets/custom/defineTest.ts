@@ -117,7 +117,7 @@ export interface BuiltInFault<Role extends string = string> {
   /** Default: a fraction of a second. One pause in three lasts up to 3 s. */
   readonly durationMs?: number;
   /** For `partition`. A shape divides the nodes of `role`, if there is one. */
-  readonly mode?: 'hold' | 'drop' | 'reset';
+  readonly mode?: 'hold' | 'silent' | 'drop' | 'reset';
   readonly shape?:
     | 'halves'
     | 'one'

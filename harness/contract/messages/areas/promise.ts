@@ -153,8 +153,10 @@ export const promiseMessages = {
     es: ({ nodes }) => `los mensajes desde y hacia ${nodes}`,
   }),
   'promise.cut': entry<Texts<'links' | 'mode'>>({
-    en: ({ links, mode }) => `${{ hold: 'hold back', drop: 'drop' }[mode] ?? 'refuse'} ${links}`,
-    es: ({ links, mode }) => `${{ hold: 'retener', drop: 'descartar' }[mode] ?? 'rechazar'} ${links}`,
+    en: ({ links, mode }) =>
+      `${{ hold: 'hold back', silent: 'silently lose', drop: 'drop' }[mode] ?? 'refuse'} ${links}`,
+    es: ({ links, mode }) =>
+      `${{ hold: 'retener', silent: 'perder sin aviso', drop: 'descartar' }[mode] ?? 'rechazar'} ${links}`,
   }),
   'promise.slow': entry<Texts<'links' | 'ms'>>({
     en: ({ links, ms }) => `delay ${links} by ${ms} ms`,
