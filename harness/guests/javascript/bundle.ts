@@ -158,6 +158,7 @@ function withGuestModules(code: string, entry: string, inputs: Metafile['inputs'
   const define = `var __commonJS = (wrapper) => __modules.define(${JSON.stringify(folder)}, wrapper);`;
   const linked = code
     .replace(/^var __commonJS = [^]*?^\};/m, (helper) => define + lineBreaksOf(helper))
+    .replaceAll(/Promise\.resolve\(\)\.then(?=\(\(\) => __toESM\()/g, '__modules.importLazily')
     .replace(/throw new Error\("Module not found in bundle: " \+ (\w+)\)/, '__modules.refuse($1)');
   // Unless the helper precedes the first file, its name may be that of a package's own function.
   if (!/^var __require = /m.test(code.slice(0, code.search(/^\/\/ /m)))) return linked;

@@ -47,6 +47,8 @@ export class CommonJs {
     this.unsupported(`module.${name}`),
   );
   private main: object | undefined;
+  /** The errors that came out of a module's own code. */
+  private readonly nestedErrors = new WeakSet<object>();
 
   constructor(parts: Parts) {
     this.parts = parts;
@@ -72,6 +74,18 @@ export class CommonJs {
     const require = this.requires.get(file) ?? this.createRequire(file);
     this.requires.set(file, require);
     return require;
+  }
+
+  /** An `import()` that became a `require`. Node has another code for a module that it cannot import. */
+  importLazily(load: () => unknown): Promise<unknown> {
+    return this.parts.realm.global.Promise.resolve().then(() => {
+      try {
+        return load();
+      } catch (error) {
+        if (isAbsence(error) && !this.nestedErrors.has(error)) error.code = 'ERR_MODULE_NOT_FOUND';
+        throw error;
+      }
+    });
   }
 
   refuse(name: string): never {
@@ -100,8 +114,7 @@ export class CommonJs {
       return createRequire(from).resolve(name);
     } catch (error) {
       // A computed `import()` arrives here too, which also takes URLs and packages that `require` does not.
-      const isAbsent =
-        (error as NodeJS.ErrnoException).code === 'MODULE_NOT_FOUND' && !/^\w\w+:|\?/.test(name);
+      const isAbsent = isAbsence(error) && !/^\w\w+:|\?/.test(name);
       if (isAbsent && !this.mayBeVirtual(name, from)) throw error;
       return this.refuse(name);
     }
@@ -160,11 +173,16 @@ export class CommonJs {
       body(module.exports, module);
     } catch (error) {
       delete this.cache[file];
+      if (isAbsence(error)) this.nestedErrors.add(error);
       throw error;
     }
     module.loaded = true;
     return module;
   }
+}
+
+function isAbsence(error: unknown): error is NodeJS.ErrnoException {
+  return (error as NodeJS.ErrnoException | undefined)?.code === 'MODULE_NOT_FOUND';
 }
 
 function pathOf(name: string): string {

@@ -252,6 +252,14 @@ describe('a JavaScript guest', () => {
     const expected = 'nested MODULE_NOT_FOUND MODULE_NOT_FOUND 36 module\ntrue true\ntrue\n';
     assert.equal(await printedByNode(script), expected);
     assert.equal(await printedInSimulator(script), expected);
+    written('needy.cjs', `require(String('absent'));`);
+    const imports = written(
+      'imports.mjs',
+      `try { await import('absent'); } catch ({ code }) { console.log(code); }
+      try { await import(String('absent')); } catch ({ code }) { console.log(code); }
+      try { await import('./needy.cjs'); } catch ({ code }) { console.log(code); }`,
+    );
+    assert.equal(await printedInSimulator(imports), await printedByNode(imports));
     const hidden = written('hidden.cjs', `console.log(eval('require')('probing').probe('optional'));`);
     assert.equal(await printedInSimulator(hidden), 'nested\n');
   });

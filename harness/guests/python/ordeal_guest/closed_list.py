@@ -7,10 +7,12 @@ from __future__ import annotations
 import functools
 import os
 import posix
+import stat
 import sys
 import types
 from typing import Any
 
+from . import host
 from .patching import is_own_file, replace, set_member, when_imported
 from .refusals import refuse, refusing
 
@@ -54,20 +56,54 @@ def _close(name: str, module: Any) -> None:
             replace(module, **{member: refusing(f"{name}.{member}")})
 
 
-def _refuse_file_time(name: str) -> None:
-    """It is of the real clock. Libraries read it for their caches, and the import system for its own."""
+# Their caches and copies use the times of files, but show them to no program.
+_READERS_OF_TIMES = ("importlib", "zipimport", "linecache", "shutil", "logging", "pkg_resources")
+_TIME_FIELDS = {stat.ST_ATIME: "st_atime", stat.ST_MTIME: "st_mtime", stat.ST_CTIME: "st_ctime"}
+
+
+def _check_file_time(name: str) -> None:
+    """It is of the real clock, so only known libraries may read it. The caller would return it."""
+    frame = sys._getframe(2)
+    # Such as `os.path.getmtime`.
+    if frame.f_globals.get("__name__") == "genericpath" and frame.f_back is not None:
+        frame = frame.f_back
+    package = frame.f_globals.get("__name__", "").removeprefix("_frozen_").partition(".")[0]
+    is_known = package.startswith(_READERS_OF_TIMES) and not is_own_file(frame.f_code.co_filename)
+    if host.is_connected() and not is_known:
+        refuse(f"the {name} of a file")
+
+
+def _close_file_time(name: str) -> None:
     real = vars(os.stat_result)[name]
 
     def read(stats: os.stat_result) -> Any:
-        frame = sys._getframe(1)
-        # Such as `os.path.getmtime`.
-        if frame.f_globals.get("__name__") == "genericpath" and frame.f_back is not None:
-            frame = frame.f_back
-        if is_own_file(frame.f_code.co_filename):
-            refuse(f"the {name} of a file")
+        _check_file_time(name)
         return real.__get__(stats)
 
     set_member(os.stat_result, name, property(read))
+
+
+def _close_whole_stats() -> None:
+    """The result of `os.stat` is also a tuple."""
+    real_repr = os.stat_result.__repr__
+
+    def item(stats: Any, at: Any) -> Any:
+        found = tuple.__getitem__(stats, at)
+        places = range(len(stats))[at]
+        for place in places if isinstance(places, range) else [places]:
+            if place in _TIME_FIELDS:
+                _check_file_time(_TIME_FIELDS[place])
+        return found
+
+    def showing_all(real: Any) -> Any:
+        def call(stats: os.stat_result) -> Any:
+            _check_file_time("st_mtime")
+            return real(stats)
+
+        return call
+
+    replace(os.stat_result, __getitem__=item)
+    replace(os.stat_result, __iter__=showing_all(tuple.__iter__), __repr__=showing_all(real_repr))
 
 
 def install() -> None:
@@ -77,5 +113,6 @@ def install() -> None:
     # `os` has copied its functions from there.
     vars(posix).update({name: one for name, one in vars(os).items() if callable(vars(posix).get(name))})
     for kind in "amc":
-        _refuse_file_time(f"st_{kind}time")
-        _refuse_file_time(f"st_{kind}time_ns")
+        _close_file_time(f"st_{kind}time")
+        _close_file_time(f"st_{kind}time_ns")
+    _close_whole_stats()

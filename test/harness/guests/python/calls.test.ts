@@ -42,9 +42,14 @@ describe('the interface of a Python guest', () => {
     ['os.times', 'import os; os.times()'],
     ['resource.getrusage', 'import resource; resource.getrusage(0)'],
     ['the st_mtime of a file', 'import os; os.path.getmtime(".")'],
+    ['the st_mtime of a file', 'import os; os.stat(".")[6]; os.stat(".")[8]'],
+    ['the st_atime of a file', 'import os; os.stat(".")[5:]'],
+    ['the st_mtime of a file', 'import os; print(os.stat("."))'],
+    ['the st_mtime of a file', 'import os; print(*os.stat("."))'],
+    ['the st_mtime of a file', 'import zipfile; zipfile.ZipInfo.from_file("node.py")'],
     ['the st_ctime_ns of a file', 'import pathlib; pathlib.Path().stat().st_ctime_ns'],
   ] as const)
-    it(`refuses a way to the real clock: ${feature}`, async () => {
+    it(`refuses a way to the real clock: ${source}`, async () => {
       await assert.rejects(simulatedSource(source), {
         name: 'Unsupported',
         message: `${feature} (at node.py:1)`,
