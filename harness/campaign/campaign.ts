@@ -3,6 +3,7 @@ import type { System } from '../contract/system.ts';
 import type { Concurrency, RunSettings } from '../contract/runOptions.ts';
 import { flagArgs } from '../text/flags.ts';
 import { rotationOf } from './rotation.ts';
+import { withPossibleFaults } from './trials/ownFaults.ts';
 import { directedProfile } from './trials/drawSeed.ts';
 import type { Campaign } from './trials/trialPlan.ts';
 import { shellCommand } from '../text/shellQuote.ts';
@@ -192,12 +193,13 @@ export function campaignFor<Model extends System>(
     ...(schedule !== undefined && { entries: config.schedule }),
   };
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
-  const profiles = rotationOf(plan, withBin(flags));
+  const fitted = (fixed.faults ?? schedule) === undefined ? withPossibleFaults(target, plan) : target;
+  const profiles = rotationOf({ ...plan, target: fitted }, withBin(flags));
   const isSizeOpen = target.countsPeers === true && (flags.nodes ?? schedule) === undefined && !isDeployed;
   const sizes = isSizeOpen && description.leadership.value === 'elected' && { variesSize: true as const };
   const { measuredSeed } = flags;
   const warnings = scheduleWarnings(model, config);
-  return { target, settings, ...sizes, ...bursts, profiles, measuredSeed, warnings };
+  return { target: fitted, settings, ...sizes, ...bursts, profiles, measuredSeed, warnings };
 }
 
 export interface RepeatedSeeds {

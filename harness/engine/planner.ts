@@ -286,8 +286,7 @@ function planFaults(
     mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
     chooseFaults(settings.faults, applicable, model, asListed(usual, target.onlyFaults));
   const defaultFaults = (settings.faults ?? model.faultsDefault) === undefined ? wanted : undefined;
-  // A profile keeps its run for each seed, and its campaign names what it did not inject.
-  const faults = defaultFaults && !mix ? possibleAmong(members.length, wanted) : wanted;
+  const faults = defaultFaults ? possibleAmong(members.length, wanted) : wanted;
   requireInjectable(faults, target, runtime, name);
   const scheduleOptions: ScheduleOptions = {
     ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },

@@ -1,5 +1,8 @@
 /** Fits the profiles to a target that lists its faults, and so gets no others. */
 import { createPrng, type Prng } from '../../base/prng.ts';
+import { describedFaults } from '../../engine/faultChoice.ts';
+import { possibleAmong } from '../../faults/index.ts';
+import { simRuntime } from '../../simulator/abilities.ts';
 import { splitFaults } from '../../faults/briefFaults.ts';
 import { isCoveredBy } from '../../faults/triggered.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
@@ -18,6 +21,16 @@ export function faultsOfProfile(profile: SimProfile): readonly string[] {
     (_, at) => profile.generate(prng.fork(String(at))).faults,
   );
   return [...new Set(draws.flat())];
+}
+
+/** A single process has no links, so it gets only the other faults that it claims to survive. */
+export function withPossibleFaults<Target extends SystemUnderTest>(
+  target: Target,
+  { description }: Pick<Plan, 'description'>,
+): Target {
+  if (description.roster.all.length > 1) return target;
+  const faults = target.onlyFaults ?? describedFaults(target, description, simRuntime);
+  return { ...target, onlyFaults: possibleAmong(1, faults) };
 }
 
 /** The faults of a seed whose profile has `drawn` these. A fault that the test aims is in every seed. */

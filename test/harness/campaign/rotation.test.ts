@@ -4,9 +4,10 @@ import { roundsIn } from '../../../harness/campaign/trials/scenario.ts';
 import { campaignOf, withDefaults, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { openProgram } from '../../../harness/campaign/programCampaign.ts';
 import { record } from '../../../harness/campaign/serve.ts';
-import { recordSeed, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
+import { planTrial, recordSeed, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
 import type { System } from '../../../harness/contract/system.ts';
+import { possibleAmong } from '../../../harness/faults/index.ts';
 
 const namesOf = ({ profiles }: Campaign<System>): readonly string[] => profiles.map(({ name }) => name);
 
@@ -69,6 +70,23 @@ describe('the profile syncs', () => {
       const { history, hash } = simulatePlan(plan);
       const { trial } = await record(subject, scenarioOf(history));
       assert.deepEqual([trial.profile, trial.kind, trial.hash], ['syncs', null, hash]);
+    }
+  });
+});
+
+describe('the seeds of a single node', () => {
+  it('all have a fault that needs no link', async () => {
+    const { campaign } = await openProgram({
+      submission: 'test/workloads/wrongResponses/server',
+      set: [],
+      timeLimit: 3,
+    });
+    assert(!namesOf(campaign).includes('partition'));
+    for (let seed = 1; seed <= 20; seed++) {
+      const { faults, nodes } = planTrial(campaign, seed).config;
+      assert.equal(nodes, 1);
+      assert.notDeepEqual(faults, [], `seed ${seed}`);
+      assert.deepEqual(possibleAmong(1, faults), faults);
     }
   });
 });
