@@ -27,10 +27,14 @@ export function* nilReads(input: CheckInput, valid: boolean): Iterable<Alternati
 export function* expiringKeys(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const { history, spec, options, recording } = input;
   const { flags = {} } = options.mapping;
-  const table = valid || options.ownChecks ? undefined : tableOf(recording);
-  const name = table && possibleLifetimes(table).find((column) => !Object.hasOwn(flags, column));
+  if (valid || options.ownChecks) return;
+  const table = recording.lifetime === undefined ? tableOf(recording) : undefined;
+  const column = table && possibleLifetimes(table).find((one) => !Object.hasOwn(flags, one));
+  const name = recording.lifetime ?? column;
   if (name === undefined) return;
-  const fields = { name, otherwise: mappingFlag({ flags: { ...flags, [name]: {} } }) };
+  const otherwise =
+    column === undefined ? message('check.without-field') : mappingFlag({ flags: { ...flags, [name]: {} } });
+  const fields = { name, otherwise };
   if (isKeyValue(history, spec) && !operationNames(history).includes('cas')) {
     const lenient = history.readAs({ ...history.reading, nilRead: 'unknown' });
     yield { choice: message('check.lifetime-column', fields), apply: () => ({ ...input, history: lenient }) };

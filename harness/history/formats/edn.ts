@@ -65,6 +65,7 @@ export function historyOfEvents(file: string, operations: EdnEvents, reading?: R
     return {
       history: new History(marked, reading ?? inferred),
       repeatsArguments: true,
+      lifetime: operations.unchecked.lifetime,
       isTimeless: invoked !== undefined,
       ...(areMarksValid && { consumerMarks: { rewinds, rebalances } }),
       lineOf: (index) => {

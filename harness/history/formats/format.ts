@@ -23,6 +23,8 @@ export interface HistoryRead {
   readonly warnings: readonly string[];
   /** Set if something that may be an operation could not be read: where, as in `a.log:5, 9`. */
   readonly skipped?: string;
+  /** An ignored field of the events that may be a time to live. */
+  readonly lifetime?: string | undefined;
   /** Set if invocation times are missing, so that only the order within each process is known. */
   readonly isTimeless?: boolean;
   /** Set if times have an unknown unit instead of nanoseconds. */

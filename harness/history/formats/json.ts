@@ -44,7 +44,8 @@ function readObjects(
   unchecked: Unchecked,
 ): HistoryRead {
   const warnings: string[] = [];
-  const pieces = jsonObjects(file, source, warnOfTruncation(file, warnings), unchecked);
+  let onTruncated = warnOfTruncation(file, warnings);
+  const pieces = jsonObjects(file, source, (line) => onTruncated(line), unchecked);
   const first = pieces.next();
   if (first.done) return { history: new HistoryBuilder().build(), warnings };
   const all = startingWith(first.value, pieces);
@@ -55,6 +56,7 @@ function readObjects(
     isTableRow(fields) ||
     !('process' in fields || invocationField(fields))
   ) {
+    onTruncated = skipsOperation(unchecked);
     const read = readTable(Table.of(file, rowsOfObjects(file, all, unchecked, mapping)), mapping);
     return { ...read, warnings: [...warnings, ...read.warnings] };
   }
@@ -64,6 +66,11 @@ function readObjects(
 function warnOfTruncation(file: string, warnings: string[]): (line: number) => void {
   return (line) =>
     warnings.push(`${file}:${line}: the file is truncated; its incomplete last entry was ignored`);
+}
+
+/** Events that end early are still a history. A row is a whole operation, such as the write that explains an earlier read. */
+function skipsOperation(unchecked: Unchecked | undefined): (line: number) => void {
+  return (line) => unchecked?.addOperation('the incomplete last entry', line);
 }
 
 function* startingWith<T>(first: T, rest: Iterable<T>): Generator<T> {
@@ -100,7 +107,8 @@ function readEvents(
     lines.push(piece.line);
   }
   if (isRenumbered) warnings.push(renumberedWarning(file));
-  return pairedInEitherOrder(file, builder.build(), (index) => lines.at(index) ?? 1, warnings);
+  const read = pairedInEitherOrder(file, builder.build(), (index) => lines.at(index) ?? 1, warnings);
+  return { ...read, lifetime: unchecked.lifetime };
 }
 
 function parseObject(file: string, piece: ObjectText, parse: (text: string) => Json): Json {
@@ -146,8 +154,8 @@ function* rowsOfObjects(
 }
 
 export const rowsOfJson: RowsOf = (file, source, unchecked, mapping) => {
-  const onTruncated = (line: number): void => unchecked?.add('the incomplete last entry', line);
-  return rowsOfObjects(file, jsonObjects(file, source, onTruncated, unchecked), unchecked, mapping);
+  const pieces = jsonObjects(file, source, skipsOperation(unchecked), unchecked);
+  return rowsOfObjects(file, pieces, unchecked, mapping);
 };
 
 /** Whether an event has the fields of history.jsonl, and a numeric process. */

@@ -65,11 +65,12 @@ export function readBytes(file: string, source: ByteSource): HistoryRead {
       warnings.push(`${file}:${lineOf(builder.length)}: the last line is incomplete and was ignored`);
     else readLine(target, unfinished);
   });
-  return pairedEvents(file, builder.build(), lineOf, [
+  const read = pairedEvents(file, builder.build(), lineOf, [
     ...renumbered,
     ...warnings,
     ...target.unchecked.warnings(file),
   ]);
+  return { ...read, lifetime: target.unchecked.lifetime };
 }
 
 /** What has been read of a file so far. */

@@ -16,6 +16,8 @@ export const skippedOperation = 'a line that resembles an operation, but is not 
 export class Unchecked {
   private readonly found = new Map<string, { readonly place: number | undefined; count: number }>();
   private readonly skippedPlaces = new Set<number>();
+  /** The first ignored field that may give an operation a time to live. */
+  lifetime: string | undefined;
 
   /** Counts one occurrence. `place` is a line, or whatever `warnings` can convert to one. */
   add(what: string, place?: number): void {
@@ -39,6 +41,7 @@ export class Unchecked {
 
   /** Counts a field of a response that the reader ignored, unless it says nothing about the data. */
   addField(name: string, value: Json, place?: number): void {
+    if (isLifetime(name, value)) this.lifetime ??= name;
     if (!isUninformative(value) && !isHarmless(name)) this.add(`the field '${elideMiddle(name)}'`, place);
   }
 
@@ -54,6 +57,15 @@ export class Unchecked {
 /** Whether a value is empty, or only repeats that the operation succeeded. */
 const isUninformative = (value: Json): boolean =>
   value === null || value === 200 || (typeof value === 'string' && /^(?:|ok|success)$/i.test(value));
+
+/** Not across or inside words, as in `rtt_latency`, `throttling` and `released`. A lease's holder is a node. */
+const lifetimeWords = /(?<![a-z])(?:p?ttl|lease(?!.?holder))|ttl$|expir|lifetime|time.?to.?live/i;
+
+/** Whether a field or cell may be a time to live. Zero or less means none, as in Redis. */
+export function isLifetime(name: string, value: Json): boolean {
+  if (value === false || Number(value) <= 0) return false;
+  return lifetimeWords.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' '));
+}
 
 /** Words that name when, where and by whom an operation ran, or that belong to the logging of it. */
 const harmlessWords: ReadonlySet<string> = new Set(

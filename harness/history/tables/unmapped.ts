@@ -1,6 +1,7 @@
 /** Finds unmapped columns that could be the output, the key, an error or a time to live. */
 import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
+import { isLifetime } from '../formats/unchecked.ts';
 import { inEnglish } from '../inEnglish.ts';
 import { canonicalName } from '../operationNames.ts';
 import { isObserver } from './cells.ts';
@@ -55,16 +56,10 @@ export function possibleErrors(mapped: MappedTable): string[] {
   });
 }
 
-/** Not across or inside words, as in `rtt_latency`, `throttling` and `released`. A lease's holder is a node. */
-const lifetimeWords = /(?<![a-z])(?:p?ttl|lease(?!.?holder))|ttl$|expir|lifetime|time.?to.?live/i;
-
-/** Columns that give some operation a time to live. Zero or less means none, as in Redis. */
+/** Columns that give some operation a time to live. */
 export function possibleLifetimes(mapped: MappedTable): string[] {
-  const isLifetime = (cell: Json): boolean => cell !== false && !(Number(cell) <= 0);
   return unknownColumns(mapped).filter(
-    (name) =>
-      lifetimeWords.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ')) &&
-      mapped.table.values(name).some(isLifetime),
+    (name) => isLifetime(name, 1) && mapped.table.values(name).some((cell) => isLifetime(name, cell)),
   );
 }
 

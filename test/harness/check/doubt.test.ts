@@ -74,6 +74,35 @@ describe('doubt about a file', () => {
     assert.equal(expiring('1', '', { mapping: { flags: { ttl_ms: {} } } }), false);
   });
 
+  it('takes a time to live from the field of an event too', () => {
+    const edn = (field: string): string[] => [
+      `{:process 0 :type :invoke :f :write :value 1 ${field}} {:process 0 :type :ok :f :write :value 1 ${field}}`,
+      '{:process 1 :type :invoke :f :read :value nil} {:process 1 :type :ok :f :read :value nil}',
+    ];
+    const json = (field: object): string[] =>
+      [
+        { process: 0, type: 'invoke', f: 'write', value: 1, ...field },
+        { process: 0, type: 'ok', f: 'write', value: 1, ...field },
+        { process: 1, type: 'invoke', f: 'read', value: null },
+        { process: 1, type: 'ok', f: 'read', value: null },
+      ].map((event) => JSON.stringify(event));
+    const inEdn = (field: string): unknown => rowOf('a.edn', edn(field), { nilRead: 'value' }).valid;
+    assert.deepEqual([':ttl 5', ':ttl 0', ':size 5'].map(inEdn), ['unknown', false, false]);
+    assert.deepEqual(
+      [{ ttl: 5 }, { size: 5 }].map((field) => rowOf('a.jsonl', json(field)).valid),
+      ['unknown', false],
+    );
+  });
+
+  it('does not convict a table whose last operation is cut off', () => {
+    const read = '{"process":1,"op":"read","value":2,"start":3,"end":4}';
+    const rows = ['{"process":0,"op":"write","value":1,"start":1,"end":2}', read];
+    const lines = [...rows, '{"process":2,"op":"write","value":2,"start":1,"e'];
+    const { valid, reasons } = rowOf('a.jsonl', lines, { initial: 'null' });
+    assert.equal(valid, 'unknown');
+    assert.match(reasons.join(), /a\.jsonl:3/);
+  });
+
   /** The options of the last `--mapping` that the reason advises. */
   function advisedBy({ reasons }: CheckRow): CheckFileOptions {
     const [, mapping] = [...reasons.join().matchAll(/--mapping '(.*?)'/g)].at(-1)!;

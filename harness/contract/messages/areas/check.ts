@@ -270,6 +270,10 @@ export const checkMessages = {
     es: ({ name, otherwise }) =>
       `la columna '${name}' puede significar que los datos caducan; si es así, usa tu propia --spec, porque ninguna de las incluidas tiene caducidad; si nada caduca, usa ${otherwise}`,
   }),
+  'check.without-field': entry({
+    en: () => 'a file without it',
+    es: () => 'un archivo que no la tenga',
+  }),
   'check.lifetime-column': entry<Texts<'name' | 'otherwise'>>({
     en: ({ name, otherwise }) =>
       `column '${name}' may mean that data expires; if it does, pass --nil-read unknown to ignore empty reads, or your own --spec; if nothing expires, pass ${otherwise}`,
