@@ -3,7 +3,6 @@ import type { FailoverReport } from '../contract/failover.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { shareOf } from '../checkers/budget.ts';
 import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
-import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
 import { message, phrase, withCoded, type Coded } from '../contract/messages/index.ts';
 import type { Gap, InternalFailure, Problem, Results } from '../contract/results.ts';
@@ -87,13 +86,9 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
   const { input, outcome } = evaluateProvenOrder(given, effort, withEvidence);
   const milliseconds = millisecondsSince(startedMs);
-  const hints = [
-    ...singleNodeWarnings(outcome.checkers.get('convergence')),
-    // It is among the levels that held, but does not decide the verdict.
-    ...(effort.strongest === 'asked'
-      ? conflictWarnings(outcome.checkers.get('no-lost-writes'), input.options.mapping.writeOrder)
-      : []),
-  ].map((hint) => phrase`${input.recording.source.path}: ${hint}`);
+  const hints = singleNodeWarnings(outcome.checkers.get('convergence')).map(
+    (hint) => phrase`${input.recording.source.path}: ${hint}`,
+  );
   return checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
 }
 

@@ -84,7 +84,12 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
     ...(initial === undefined || isAlias ? {} : { initial }),
     ...(writeOrder && { writeOrder }),
   };
-  const plan = planFor(recording, options, subject, final !== undefined);
+  const open = planFor(recording, options, subject, final !== undefined);
+  // If the order of writes decides a file's verdict, both orders are tried (ambiguity/alternatives.ts).
+  const plan =
+    run === undefined && open.levels.includes('no-lost-writes')
+      ? planFor(recording, options, { writeOrder: 'merged', ...subject }, final !== undefined)
+      : open;
   // Some checks that always run compare times, which proves nothing if the clients' clocks differ.
   const isSkewed =
     recording.hasWallClocks && !plan.levels.some(comparesTimes) && readBeforeWritten(history, spec) >= 0;

@@ -12,7 +12,7 @@ import { requiringEvidence } from '../results/evidence/index.ts';
 import { specs } from '../specs/index.ts';
 import { runPaths } from '../store/runFolder.ts';
 import { storedPath } from '../store/storedFile.ts';
-import { assumptionsOf, requestOf, resultOf, type CheckOptions, type CheckResult } from '../verdict/check.ts';
+import { requestOf, resultOf, type CheckOptions, type CheckResult } from '../verdict/check.ts';
 import { recordedCheckPlan } from '../verdict/checkPlan.ts';
 import { runChecks } from '../verdict/runChecks.ts';
 import { decide, undecidedOutcome } from './ambiguity/decide.ts';
@@ -70,7 +70,7 @@ export function check(input: HistoryInput, given: CheckOptions): CheckResult {
     const checked = checkStated(events, (each) => runChecks(each, required, effort));
     const doubt = checked.valid === false ? doubtFromNotes(events.events) : undefined;
     const settled = doubt === undefined ? checked : undecidedOutcome(events, plan, doubt);
-    return resultOf(settled, subject.spec, [...ofNotes, ...assumptionsOf(settled)]);
+    return resultOf(settled, subject.spec, ofNotes);
   }
   const { guarantee, checkers } = given;
   const isPlain = checkers === undefined && typeof guarantee !== 'object';

@@ -30,6 +30,7 @@ export type Witness =
   | 'situation'
   | 'fault'
   | 'failover'
+  | 'settled'
   // Of faults.
   | Effect
   | 'links-used'

@@ -30,6 +30,6 @@ export interface Recorded {
   readonly observed?: Observed | undefined;
   /** The faults that Ordeal chose, because nobody named any. One that cannot apply leaves no gap. */
   readonly defaultFaults?: readonly string[] | undefined;
-  /** Observations that do not affect the verdict. */
+  /** Only the doubts among them affect the verdict (doubts.ts). */
   readonly warnings?: readonly Phrase[];
 }

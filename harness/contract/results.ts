@@ -137,6 +137,7 @@ export interface InternalFailure extends Coded {
  * - `no-failover`: it did not arise, because the program never replaced its leader.
  * - `no-restart`: a node could not be started again, or could not join again.
  * - `unread-replies`: replies that could not be read resemble served ones, and as such would show a violation.
+ * - `unsettled`: a check gave up on what may be a violation, such as a node that stayed behind.
  * - `assumed`: the history shows a violation, but only under an assumption that nothing states. It is then the first gap.
  * - `no-end`: the simulator gave the run up, or no seed of a campaign ended.
  * - `disturbed`: a disturbance may explain what the run showed. It is then the only gap.
@@ -152,6 +153,7 @@ export type GapCode =
   | 'no-failover'
   | 'no-restart'
   | 'unread-replies'
+  | 'unsettled'
   | 'assumed'
   | 'no-end'
   | 'disturbed';

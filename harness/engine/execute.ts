@@ -228,7 +228,7 @@ class FolderWrites {
 }
 
 /**
- * On real processes, waiting for nodes to catch up can only add a warning, which no mark depends on. Edge cases could cost marks
+ * On real processes, waiting for nodes to catch up proves no violation, so it could only withhold marks. Edge cases could cost marks
  * for what no statement demands.
  */
 function withEpilogue(plan: Plan, isGraded: boolean): Plan {

@@ -4,6 +4,7 @@
  */
 import { isObject, type Json, type JsonObject } from '../base/json.ts';
 import { joined, message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
+import type { Recorded } from '../contract/recorded.ts';
 import type { Addition, Gap } from '../contract/results.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { claimsClockSkew } from '../contract/submission.ts';
@@ -98,10 +99,7 @@ export function checkStated(
 }
 
 /** Whether the run skews the clocks of a program that has not claimed to survive that. Only a stored schedule does. */
-export function hasUnclaimedSkew({
-  config,
-  defaultFaults,
-}: Pick<RunFacts, 'config' | 'defaultFaults'>): boolean {
+function hasUnclaimedSkew({ config, defaultFaults }: Pick<RunFacts, 'config' | 'defaultFaults'>): boolean {
   const manifest = config.submission?.manifest;
   const isUnasked = ({ fault, params }: ScheduleEntry): boolean =>
     fault === 'clock' && (params['isAdded'] === true || defaultFaults?.includes(fault) === true);
@@ -114,4 +112,15 @@ export function unlessSkewed(outcome: CheckOutcome, facts: RunFacts): CheckOutco
   const unskewed: CheckOutcome = { ...outcome, valid: 'unknown', checkers: new Map(), levels };
   const assumption = { what: message('assumed-clocks'), statedBy: { survivesClockSkew: true } };
   return unlessAssumed(outcome, unskewed, assumption, facts.config.submission?.manifest);
+}
+
+/** A failure inside the cluster is then only a doubt, too. */
+export function withoutSkewedFailure(
+  recorded: Recorded,
+  facts: Pick<RunFacts, 'config' | 'defaultFaults'>,
+): Recorded {
+  const { failure, warnings = [], defaultFaults = facts.defaultFaults } = recorded;
+  if (failure === null || !hasUnclaimedSkew({ config: facts.config, defaultFaults })) return recorded;
+  const doubt = message('failure-under-skew', { explanation: phraseOf(failure, failure.explanation) });
+  return { ...recorded, failure: null, warnings: [doubt, ...warnings] };
 }

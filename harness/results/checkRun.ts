@@ -4,7 +4,6 @@ import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { Claim, WriteOrder } from '../contract/claim.ts';
 import type { Budget } from '../checkers/checker.ts';
 import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
-import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { kindReports } from '../checkers/operationKinds.ts';
 import { outcomesOf } from '../checkers/stats.ts';
 import { discardWarnings } from '../client/discarded.ts';
@@ -50,8 +49,7 @@ import { reproLine, type ModelDefaults } from './repro.ts';
 import { roamingWarnings } from '../run/sessions.ts';
 
 /** `disturbances` is set only if the run cannot pass because of them. */
-export interface CheckRunInput
-  extends RunFacts, Pick<Recorded, 'history' | 'probes' | 'warnings' | 'disturbances'> {
+export interface CheckRunInput extends RunFacts, Pick<Recorded, 'history' | 'disturbances'> {
   readonly workload: CheckedWorkload;
   /** Shared by all checkers. */
   readonly budget: Budget;
@@ -222,7 +220,6 @@ function warningsOfChecks(
 ): readonly Phrase[] {
   return [
     ...singleNodeWarnings(checkers.get('convergence')),
-    ...conflictWarnings(checkers.get('no-lost-writes'), input.description.claim.writeOrder),
     ...rejectionWarnings(checkers.get('stats')),
     ...discardWarnings(input.history, observers, input.observed?.replyPatterns),
     ...quietErrorWarnings(input.history, input, observers),

@@ -12,12 +12,14 @@
  */
 import { outcomesOf } from '../checkers/stats.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { doubtCodes } from '../contract/doubts.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import { stallKind, type Problem, type Results } from '../contract/results.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { History } from '../history/columns/history.ts';
+import { withoutSkewedFailure } from './assumptions.ts';
 import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
 import { areNegligible, unexplainedFailure, withDisturbances } from './disturbed.ts';
 import { injectedFaults } from './evidence/faults.ts';
@@ -63,17 +65,21 @@ export function judgement(plan: JudgedPlan, recorded: Recorded, effort: JudgeEff
   return { results: withDisturbances(results, disturbances), outcome };
 }
 
-function judgeRecord(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
-  if (recorded.problem !== undefined) return untested(plan, recorded, recorded.problem, effort);
+function judgeRecord(plan: JudgedPlan, given: Recorded, effort: JudgeEffort): Judgement {
+  if (given.problem !== undefined) return untested(plan, given, given.problem, effort);
+  const recorded = withoutSkewedFailure(given, plan);
   const { results, outcome } = checkHistory(plan, recorded, effort);
   const observed = withoutDoubtOfPass(withObservations(results, plan, recorded));
   return { results: withWarnings(observed, observed.valid === true ? syncWarnings(plan) : []), outcome };
 }
 
-/** After a violation, it does not matter that a stall could have passed, or that a fault was not needed. */
+/**
+ * After a violation, it does not matter that a stall could have passed, or that a fault was not needed. Without one, a doubt is
+ * among the gaps.
+ */
 function withoutDoubtOfPass(results: Results): Results {
-  if (results.valid !== false) return results;
-  return withCoded(withoutWarnings(results, ['progress-not-demanded', 'fault-never-injected']));
+  const needless = results.valid === false ? ['progress-not-demanded', 'fault-never-injected'] : doubtCodes;
+  return results.valid === true ? results : withCoded(withoutWarnings(results, needless));
 }
 
 /** Adds what the history does not show. */

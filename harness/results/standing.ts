@@ -34,6 +34,7 @@ const standingOfCode: Readonly<Record<GapCode, Standing>> = {
   'no-situation': 'undecided',
   'no-failover': 'stuck',
   'unread-replies': 'undecided',
+  unsettled: 'undecided',
   assumed: 'undecided',
   disturbed: 'undecided',
 };

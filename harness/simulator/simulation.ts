@@ -2,6 +2,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { FunctionPort } from '../contract/functionCalls.ts';
+import { isDoubt } from '../contract/doubts.ts';
 import { inEnglish, message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { OptionValues } from '../contract/system.ts';
 import type { Prng } from '../base/prng.ts';
@@ -191,11 +192,15 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   }
 
   result(): Simulated {
-    const { whyUnchecked } = this;
-    const { caveats = [] } = this.run;
-    if (whyUnchecked !== undefined)
-      return { ...this.recorded(), warnings: [whyUnchecked], caveats: [...caveats, whyUnchecked] };
-    return { ...this.recorded(), ...(caveats.length > 0 && { caveats }) };
+    const { caveats: ofRun = [] } = this.run;
+    const unchecked = this.whyUnchecked === undefined ? [] : [this.whyUnchecked];
+    const warnings = [...ofRun.filter(isDoubt), ...unchecked];
+    const caveats = [...ofRun, ...unchecked];
+    return {
+      ...this.recorded(),
+      ...(warnings.length > 0 && { warnings }),
+      ...(caveats.length > 0 && { caveats }),
+    };
   }
 
   private recorded(): Simulated {

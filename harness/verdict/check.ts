@@ -4,11 +4,10 @@ import { closest } from '../base/closest.ts';
 import type { Json } from '../base/json.ts';
 import { nodeBudget } from '../checkers/budget.ts';
 import type { Budget, UserChecker } from '../checkers/checker.ts';
-import { inEnglish } from '../contract/messages/index.ts';
+import type { WriteOrder } from '../contract/claim.ts';
 import type { Effort, CheckOutcome } from './runChecks.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
 import { inconclusive, recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
-import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
 import type { LevelsFound } from './strongest.ts';
 import { validateCompletions } from '../history/columns/completions.ts';
@@ -40,6 +39,8 @@ export interface CheckOptions extends Partial<Reading> {
   readonly guarantee?: Guarantee | readonly Guarantee[] | 'strongest';
   /** The initial state of every key. Default: the spec's own initial state. */
   readonly initial?: Json;
+  /** How the system orders writes. Without it, `no-lost-writes` is unknown if a write lost to an older one. */
+  readonly writeOrder?: Exclude<WriteOrder, 'log-with-retries'>;
   /** The maximum number of search nodes for all checkers together (default: 100 million), or a Budget. */
   readonly budget?: number | Budget;
   /** Additional checkers, each with a unique name. */
@@ -115,15 +116,10 @@ export function inTermsOf({ spec, initial }: Subject, history: History): ReadRes
   return { ...read, history: withElementsOfRows(normalizeOutputs(read.history, spec), spec) };
 }
 
-/** The warnings of an outcome that no file or run adds to. */
-export function assumptionsOf({ checkers }: CheckOutcome): readonly string[] {
-  return conflictWarnings(checkers.get('no-lost-writes'), undefined).map(inEnglish);
-}
-
 export function resultOf(
   outcome: CheckOutcome,
   spec: SequentialSpec,
-  warnings: readonly string[] = assumptionsOf(outcome),
+  warnings: readonly string[] = [],
 ): CheckResult {
   const { valid, checkers, history } = outcome;
   const { held, violated, undecided, strongestHeld } = outcome.levels;
@@ -156,18 +152,22 @@ const ownOptions: Readonly<Record<Exclude<keyof CheckOptions, keyof Reading>, tr
   spec: true,
   guarantee: true,
   initial: true,
+  writeOrder: true,
   budget: true,
   checkers: true,
 };
 const optionNames = [...Object.keys(ownOptions), ...Object.keys(readings)];
 
-function subjectOf({ spec: specOrName, initial: given }: Partial<CheckOptions> = {}): Subject {
+function subjectOf({ spec: specOrName, initial: given, writeOrder }: Partial<CheckOptions> = {}): Subject {
   const spec = specOf(specOrName);
-  if (given === undefined) return { spec };
+  if (![undefined, 'log', 'merged'].includes(writeOrder))
+    throw new CheckError(`writeOrder must be log or merged, not '${writeOrder}'`);
+  const subject = { spec, ...(writeOrder && { writeOrder }) };
+  if (given === undefined) return subject;
   const initial = initialOf(given);
   const whyNot = whyNotInitial(spec, initial);
   if (whyNot !== undefined) throw new CheckError(whyNot);
-  return { spec, initial };
+  return { ...subject, initial };
 }
 
 function initialOf(given: unknown): Json {

@@ -1,5 +1,6 @@
 /** Which checkers to run on a history. The commands, the library and the benchmarks all build such a plan. */
 import { withDefaultEvidence } from '../checkers/evidence.ts';
+import { withOpenOrder } from '../checkers/objects/writeConflicts.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Gap } from '../contract/results.ts';
@@ -53,7 +54,8 @@ export function checkPlanOf(
     levels,
     checkerOf: (level) => {
       const checker = checkerOf(level, subject);
-      return level === 'no-lost-writes' && checker ? anyReplica(checker) : checker;
+      if (level !== 'no-lost-writes' || checker === null) return checker;
+      return anyReplica(subject.writeOrder === undefined ? withOpenOrder(checker) : checker);
     },
     whyNot: (level) => message('spec-lacks-checker', { name: spec.name, level }),
     always: [...invariants, ...extra.map(withDefaultEvidence)],

@@ -41,7 +41,7 @@ function outcomeOfStanding(
     case 'unresponsive':
       return isGenerated || (hasFault && isSilentOnlyInOutage(gaps, recorded)) ? 'unserved' : 'stuck';
     case 'undecided':
-      if (gaps.some(({ code }) => code === 'unread-replies')) return 'undecided';
+      if (gaps.some(({ code }) => code === 'unread-replies' || code === 'unsettled')) return 'undecided';
       return isGenerated ? 'vacuous' : 'missed';
     case 'abandoned':
     case 'broken':

@@ -1,12 +1,11 @@
 /** A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
-import { hasUnclaimedSkew } from '../../results/assumptions.ts';
 import { hasCrossing } from '../../results/evidence/crossings.ts';
 import { takeoverAdvice } from '../../results/evidence/failover.ts';
 import { sharedFolderWarnings } from '../../results/evidence/links.ts';
 import { singleNodeWarnings } from '../../checkers/objects/convergence.ts';
-import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
+import { isDoubt } from '../../contract/doubts.ts';
 import {
   joined,
   message,
@@ -209,12 +208,9 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...phrasesOf(results, results.warnings).filter(isAboutResponses),
     ...phrasesOf(results, results.warnings).filter(isAboutMaelstrom),
     ...singleNodeWarnings(results.checkers['convergence']),
-    ...conflictWarnings(results.checkers['no-lost-writes'], plan.description.claim.writeOrder),
     ...rejectionWarnings(results.checkers['stats']),
     ...(results.valid === false ? unclaimedFaultWarnings(plan) : []),
-    ...(results.internalFailure && hasUnclaimedSkew(plan) ? [message('assumed-skew')] : []),
-    ...(sampled?.warnings ?? []),
-    ...(simulated.caveats ?? []),
+    ...[...(sampled?.warnings ?? []), ...(simulated.caveats ?? [])].filter((caveat) => !isDoubt(caveat)),
     ...(plan.inCampaign && standingOf(results) === 'held' ? undemandedProgress(plan) : []),
     ...(plan.inCampaign && outcome === 'passed' ? syncWarnings(plan) : []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),

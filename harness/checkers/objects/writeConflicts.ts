@@ -1,18 +1,21 @@
-/** Reports the acknowledged writes that `no-lost-writes` let an older write win against (lostValues.ts). */
-import type { WriteOrder } from '../../contract/claim.ts';
-import { message, type Phrase } from '../../contract/messages/index.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+/** The acknowledged writes that `no-lost-writes` let an older write win against (lostValues.ts). */
+import { message } from '../../contract/messages/index.ts';
+import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
+import type { Checker } from '../checker.ts';
 
 /** The number of writes that lost a conflict, according to a verdict of `no-lost-writes`. */
 export function lostConflictsIn(verdict: Verdict | undefined): number {
   return verdict?.stats['lostConflicts'] ?? 0;
 }
 
-/** The assumption that a pass needs, if the system has not said how it orders writes. */
-export function conflictWarnings(
-  verdict: Verdict | undefined,
-  writeOrder: WriteOrder | undefined,
-): readonly Phrase[] {
-  if (writeOrder !== undefined || verdict?.valid !== true || lostConflictsIn(verdict) === 0) return [];
-  return [message('assumes-leaderless')];
+/** `no-lost-writes` for a system that has not said how it orders writes. With a leader or a log, such a write was lost. */
+export function withOpenOrder(lenient: Checker): Checker {
+  return {
+    ...lenient,
+    check(history, budget) {
+      const verdict = lenient.check(history, budget);
+      const isOpen = verdict.valid === true && lostConflictsIn(verdict) > 0;
+      return isOpen ? unknownVerdict(message('write-order-open')) : verdict;
+    },
+  };
 }

@@ -36,6 +36,8 @@ export interface RaftVerdict {
   readonly invariants: readonly string[];
   /** The logs were not checked, because they have no indexes and show signs of compaction. */
   readonly mayBeCompacted: boolean;
+  /** What they would then prove if they were whole. */
+  readonly ifWhole: InternalFailure | undefined;
   /** A commit index decreased without a restart. Raft's formal specification allows that. */
   readonly commitWentBack: boolean;
   /** Set if the program gives indexes, and `failure` is explained in others. */
@@ -125,6 +127,7 @@ export class RaftCheck {
       failures,
       invariants: [...invariantNames, ...actionInvariantNames].filter((name) => checked.has(name)),
       mayBeCompacted,
+      ifWhole: mayBeCompacted && ofLogs[0] ? failureOf(ofLogs[0], ofLogs[0].explanation) : undefined,
       commitWentBack,
       renumbering: !isAssumed && isRenumbered && ofLogs.length > 0 ? numbering : undefined,
     };

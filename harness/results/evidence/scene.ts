@@ -13,7 +13,14 @@ import type { CheckPlan } from '../../verdict/checkPlan.ts';
 /** What is known about a history that Ordeal recorded. */
 export interface RunFacts extends Pick<
   Recorded,
-  'observed' | 'defaultFaults' | 'abandoned' | 'interrupted' | 'linkCounts' | 'probes'
+  | 'observed'
+  | 'defaultFaults'
+  | 'abandoned'
+  | 'interrupted'
+  | 'linkCounts'
+  | 'probes'
+  | 'warnings'
+  | 'sampled'
 > {
   readonly config: RunConfig;
   readonly description: SystemDescription;

@@ -5,6 +5,7 @@ import type { Gap, Sighting } from '../../contract/results.ts';
 import { claimsToSurvive } from '../../faults/survival.ts';
 import { separationSightings } from './crossings.ts';
 import { diskGap } from './disks.ts';
+import { doubtGap } from './doubts.ts';
 import { exitGap } from './exits.ts';
 import { failoverDueMin, failoverSightings } from './failover.ts';
 import { effectSightings, faultGap, idleFaults, injectedFaults } from './faults.ts';
@@ -57,6 +58,7 @@ export const observers: Readonly<Record<Witness, Observer>> = {
   fault: onceInRun((scene) => faultGap(scene.events, scene.run.config.faults, idleFaults(scene))),
   'data-reached': onceInRun(({ events }) => diskGap(events)),
   failover: { ...inRun(failoverSightings), isPooled: true, dueMin: failoverDueMin },
+  settled: onceInRun(doubtGap),
 };
 
 export const witnesses = Object.keys(observers) as readonly Witness[];
@@ -70,7 +72,7 @@ export function needOf(witness: Witness): Need {
 export function witnessesOfRun({ run, events }: Scene): readonly Witness[] {
   if (run === undefined) return [];
   if (run.workload?.isTestFunction) return ['end', 'restart'];
-  const needed: Witness[] = ['end', 'response', 'situation', 'failover'];
+  const needed: Witness[] = ['end', 'response', 'situation', 'failover', 'settled'];
   // A campaign counts each fault by itself (campaign.ts).
   if (!run.inCampaign) needed.push('fault');
   const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));

@@ -1,9 +1,9 @@
 /**
  * A follow-up for a system that claims that every node catches up. The others can serve without a node that never
- * does, so no history need show it. It is a stall in virtual time. A real run only warns, since its machine may be busy.
+ * does, so no history need show it. It is a stall in virtual time. A real run is only unknown, since its machine may be busy.
  *
  * It is an *epilogue*: unless it finds something, the run has the history, the samples and the hash that it had before. Where it
- * cannot tell, it adds a caveat.
+ * cannot tell, it adds a caveat. If it gave up, that is a doubt (contract/doubts.ts).
  */
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { message } from '../../contract/messages/index.ts';
@@ -27,8 +27,8 @@ type Paced = Pick<FinishedRun, 'progress' | 'stalls'>;
  */
 const entriesPerLimit = 60;
 const limitsMax = 5;
-/** Real processes get the longer of the two, and a node that is then still behind gives only a warning. */
-const realLimit = { leastMs: 10_000, paces: 5 };
+/** Real processes get the longer of the two, which outlasts the back-off of common Raft libraries. */
+const realLimit = { leastMs: 30_000, paces: 5 };
 /** Some programs repair a follower, or tell it the commit index, only along with a write. These come on top of one for each entry. */
 const extraWrites = 3;
 const pacesPerWrite = 4;

@@ -6,7 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 import { hookCallIn, hookedFault } from '../../contract/memberHooks.ts';
-import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
+import { inEnglish, message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Command, Report, StateSample, WireOutcome } from '../../contract/runtime.ts';
@@ -233,11 +233,15 @@ function viewOf(state: JsonObject, raft: RaftState = {}): NodeView {
 }
 
 function remarksOn(
-  { mayBeCompacted, commitWentBack, failure, failures, renumbering }: RaftVerdict,
+  { mayBeCompacted, ifWhole, commitWentBack, failure, failures, renumbering }: RaftVerdict,
   name: Phrase,
 ): Phrase[] {
   const remarks: Phrase[] = [];
-  if (mayBeCompacted && failure === null) remarks.push(message('log-compacted', { name }));
+  const finding = ifWhole && phraseOf(ifWhole, ifWhole.explanation);
+  if (mayBeCompacted && failure === null)
+    remarks.push(
+      finding ? message('unless-compacted', { finding, name }) : message('log-compacted', { name }),
+    );
   // The remark calls harmless what that failure reports.
   if (commitWentBack && failures.every(({ kind }) => kind !== 'monotonic-apply'))
     remarks.push(message('commit-decreased', { name }));

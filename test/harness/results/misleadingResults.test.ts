@@ -104,7 +104,7 @@ p0@n2  |- x: write 1 -|
 p1@n1                    |- x: write 2 -|  |- x: read -> 1 -|`);
     const { guarantee, figures } = resultsOf('register', 'linearizable', history);
     assert.deepEqual([guarantee.held.includes('no-lost-writes'), figures?.lost], [false, null]);
-    assert.equal(resultsOf('register', 'no-lost-writes', history).valid, true);
+    assert.equal(resultsOf('register', 'no-lost-writes', history).valid, 'unknown');
   });
 });
 

@@ -12,6 +12,7 @@ describe('a gap in the evidence', () => {
     'no-write': ['program', 'stuck'],
     'no-restart': ['program', 'stuck'],
     'no-response': ['program', 'unresponsive'],
+    unsettled: ['setup', 'undecided'],
     disturbed: ['setup', 'undecided'],
     'no-fault': ['setup', 'undecided'],
     'no-situation': ['setup', 'undecided'],

@@ -67,7 +67,7 @@ describe("a campaign's summary", () => {
   });
 
   it('has one caveat for all seeds in which a check gave up in the same way', () => {
-    const gaveUp = ['n1', 'n2'].map((node) => message('catch-up-unfinished', { node, seconds: 5 }));
+    const gaveUp = ['n1', 'n2'].map((node) => message('catch-up-no-missed-write', { node, seconds: 5 }));
     const { caveats } = summaryOf({}, ...gaveUp.map((caveat) => withCoded({ caveats: [caveat] })));
     assert.deepEqual(caveats, [`2 seeds, first seed 2: ${gaveUp[0]!.text}`]);
   });

@@ -44,8 +44,6 @@ function resultsOf(name: string, claim?: Claim, own?: OwnTest): Results {
   );
 }
 
-const assumption = /assumes a leaderless system/;
-
 describe('a write that an older one replaces', () => {
   for (const model of ['raft', 'leader-follower'])
     it(`is lost in ${model}`, () => {
@@ -55,10 +53,9 @@ describe('a write that an older one replaces', () => {
 
   for (const model of ['eventual', 'causal', 'quorum'])
     it(`is counted as the loser of a conflict in ${model}`, () => {
-      const { checkers, warnings } = resultsOf(model);
+      const { checkers } = resultsOf(model);
       const { valid, stats } = checkers['no-lost-writes']!;
       assert.deepEqual([valid, stats['lostConflicts']], [true, 2]);
-      assert.doesNotMatch(warnings.join(), assumption);
     });
 
   const ownTests = [
@@ -86,10 +83,16 @@ describe('a write that an older one replaces', () => {
     assert.match(reason!, /writeOrder: 'log'$/);
   });
 
-  it('passes with the assumption stated if the kind of system is not known', () => {
-    assert.match(resultsOf('raft', { guarantees: [], because: '' }).warnings.join(), assumption);
-    const { valid, warnings = [] } = check(history, { spec: 'register', guarantee: 'no-lost-writes' });
-    assert.equal(valid, true);
-    assert.match(warnings.join(), assumption);
+  it('is unknown if the kind of system is not known', () => {
+    assert.equal(
+      resultsOf('raft', { guarantees: [], because: '' }).checkers['no-lost-writes']?.valid,
+      'unknown',
+    );
+    const options = { spec: 'register', guarantee: 'no-lost-writes' } as const;
+    const verdicts = ([undefined, 'log', 'merged'] as const).map(
+      (writeOrder) => check(history, { ...options, ...(writeOrder && { writeOrder }) }).valid,
+    );
+    assert.deepEqual(verdicts, ['unknown', false, true]);
+    assert.ok(!check(history, { ...options, guarantee: 'strongest' }).levels.held.includes('no-lost-writes'));
   });
 });

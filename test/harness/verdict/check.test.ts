@@ -91,7 +91,7 @@ describe('check', () => {
     );
     assert.throws(
       () => spelt({ depth: 1 }),
-      /unknown option 'depth'; the options are spec, guarantee, initial, budget/,
+      /unknown option 'depth'; the options are spec, guarantee, initial, writeOrder, budget/,
     );
     assert.throws(() => spelt({ ownWrites: 'no' }), /ownWrites must be seen or unseen, not 'no'/);
     assert.doesNotThrow(() => spelt({ depth: undefined, nilRead: undefined }));

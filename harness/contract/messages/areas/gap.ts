@@ -191,9 +191,9 @@ export const gapMessages = {
   }),
   'write-order-open': entry({
     en: () =>
-      "an acknowledged write lost to one that had ended before it started, which only a leaderless system may allow. In the test, or in the system's claim, set writeOrder to 'log' if writes pass through one leader or log, and otherwise to 'merged'",
+      "an acknowledged write lost to one that had ended before it started, which only a leaderless system may allow. Set writeOrder to 'log' if writes pass through one leader or log, and otherwise to 'merged': in the test, the system's claim, the options of check or --mapping. A manifest states it by its model",
     es: () =>
-      "una escritura confirmada perdió frente a otra que había terminado antes de que empezara, lo que solo puede admitir un sistema sin líder. En la prueba, o en el claim del sistema, pon writeOrder a 'log' si las escrituras pasan por un único líder o log, y si no, a 'merged'",
+      "una escritura confirmada perdió frente a otra que había terminado antes de que empezara, lo que solo puede admitir un sistema sin líder. Pon writeOrder a 'log' si las escrituras pasan por un único líder o log, y si no, a 'merged': en la prueba, el claim del sistema, las opciones de check o --mapping. Un manifiesto lo declara con su modelo",
   }),
   'assumed-clocks': entry({
     en: () => 'the program survives skewed clocks',
@@ -261,9 +261,8 @@ export const gapMessages = {
       `datos insuficientes: ningún cerrojo volvió a adquirirse tras liberarse, en ${count} intentos${cause}`,
   }),
   'always-rejected': entry<Texts<'f'>>({
-    en: ({ f }) => `no ${f} succeeded; a pass assumes that the test expects it to be rejected`,
-    es: ({ f }) =>
-      `ninguna operación ${f} tuvo éxito; un resultado válido supone que la prueba espera su rechazo`,
+    en: ({ f }) => `no ${f} succeeded, so only its rejection was tested`,
+    es: ({ f }) => `ninguna operación ${f} tuvo éxito, así que solo se probó su rechazo`,
   }),
   'writes-stopped': entry<Texts<'cause'>>({
     en: ({ cause }) =>

@@ -189,6 +189,12 @@ export const stateMessages = {
     es: () =>
       'los invariantes de Raft no se comprobaron desde que un nodo terminó por primera vez, porque con "durable": false pierde sus datos. Para comprobarlos hasta el final, ejecuta también sin fallos que terminen un nodo',
   }),
+  'unless-compacted': entry<Texts<'finding' | 'name'>>({
+    en: ({ finding, name }) =>
+      `${finding}. That is a violation, unless a snapshot has removed the first entries of a "log" from ${name}. To settle it, give the index of the first entry as "logFrom"`,
+    es: ({ finding, name }) =>
+      `${finding}. Es una violación, salvo que una instantánea haya quitado las primeras entradas de un "log" de ${name}. Para decidirlo, indica el índice de la primera entrada en "logFrom"`,
+  }),
   'log-compacted': entry<Texts<'name'>>({
     en: ({ name }) =>
       `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index or lost its first entries. Either that node has lost committed entries, which is a bug, or it has taken a snapshot and must give the index of its first entry as "logFrom"`,

@@ -167,12 +167,6 @@ export const warningMessages = {
     es: ({ f }) =>
       `las respuestas a ${f} tenían un estado de éxito, pero ningún resultado utilizable, y no se comprobaron`,
   }),
-  'assumes-leaderless': entry({
-    en: () =>
-      'no-lost-writes assumes a leaderless system here: an acknowledged write lost to one that had ended before it started. If the system has a leader or a single log, that write was lost',
-    es: () =>
-      'no-lost-writes supone aquí un sistema sin líder: una escritura confirmada perdió frente a otra que había terminado antes de que empezara. Si el sistema tiene un líder o un único log, esa escritura se perdió',
-  }),
   'links-unaffected': entry<Texts<'faults'>>({
     en: ({ faults }) => `the network faults (${faults}) never affected a message between nodes`,
     es: ({ faults }) => `los fallos de red (${faults}) nunca afectaron a un mensaje entre nodos`,
@@ -285,11 +279,11 @@ export const warningMessages = {
     en: ({ kind, explanation }) => `the nodes' state also violates ${kind}: ${explanation}`,
     es: ({ kind, explanation }) => `el estado de los nodos también incumple ${kind}: ${explanation}`,
   }),
-  'assumed-skew': entry({
-    en: () =>
-      'this run skews clocks, which the program does not claim to survive, so a failure may be no mistake. A new campaign leaves skew out',
-    es: () =>
-      'esta ejecución desfasa los relojes, algo que el programa no afirma tolerar, así que un fallo puede no ser un error. Una campaña nueva omite el desfase',
+  'failure-under-skew': entry<Texts<'explanation'>>({
+    en: ({ explanation }) =>
+      `${explanation}\nThis run skews clocks, so that is a violation only if the program survives skew. To state that, set "survivesClockSkew": true in submission.json`,
+    es: ({ explanation }) =>
+      `${explanation}\nEsta ejecución desfasa los relojes, así que solo es una violación si el programa tolera el desfase. Para declararlo, pon "survivesClockSkew": true en submission.json`,
   }),
   'unclaimed-fault': entry<Texts<'model' | 'fault'>>({
     en: ({ model, fault }) => `with these options, ${model} does not claim to survive ${fault} faults`,

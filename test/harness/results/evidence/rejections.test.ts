@@ -62,9 +62,7 @@ describe('an operation that is always rejected', () => {
     it(`lets a test with ${what} pass, and is named`, () => {
       const { valid, warnings } = resultsOf(['deposit', 'overdraw', 'balance'], checks);
       assert.equal(valid, true);
-      assert.deepEqual(warnings, [
-        'no overdraw succeeded; a pass assumes that the test expects it to be rejected',
-      ]);
+      assert.deepEqual(warnings, ['no overdraw succeeded, so only its rejection was tested']);
     });
 
     it(`leaves a test with ${what} unknown if it is the only update, and should have succeeded`, () => {

@@ -8,7 +8,7 @@ import { planTrial, type TrialPlan } from '../../../../harness/campaign/trials/t
 import { simulatePlan, trialOf } from '../../../../harness/campaign/trials/trial.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
-import { localized } from '../../../../harness/contract/messages/index.ts';
+import { localized, message } from '../../../../harness/contract/messages/index.ts';
 import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
 import { missedKey } from '../../../../harness/run/progress/missedWrite.ts';
 import { overwrittenValues } from '../../../../harness/run/progress/overwrittenValues.ts';
@@ -67,37 +67,41 @@ describe('a node whose commit index is behind', () => {
     return deafUntil(plan, Infinity, [nodeId(2), nodeId(3)]);
   }
 
-  it('is no stall if a majority is behind, but the trial says that it gave up, and keeps its hash', () => {
+  it('is unknown if a majority is behind, and keeps its hash', () => {
     const plan = majorityBehind(1);
-    const { kind, caveats = [], hash } = trialOf(plan, simulatePlan(plan));
-    assert.equal(kind, null);
+    const trial = trialOf(plan, simulatePlan(plan));
+    assert.deepEqual([trial.outcome, trial.caveats], ['undecided', undefined]);
     assert.match(
-      caveats.join('\n'),
-      /^gave up waiting for n2 to catch up after \d+ s: its commit index stayed at \d+, .* At least half of the nodes/m,
+      trial.unknown!,
+      /^gave up waiting for n2 to catch up after \d+ s: its commit index stayed at \d+, .* At least half of the nodes/,
     );
-    assert.equal(hash, simulatePlan({ ...plan, awaitsCatchUp: false }).hash);
+    assert.equal(trial.hash, simulatePlan({ ...plan, awaitsCatchUp: false }).hash);
+    const passed = trialOf(planOf(0), simulatePlan(planOf(0)));
+    assert.equal(summaryOf([trial, { ...passed, seed: 2 }]).valid, 'unknown');
   });
 
-  it('gets one line in a campaign, however many seeds gave up and in whichever order', () => {
-    const trials = [3, 1, 2].map(majorityBehind).map((plan) => trialOf(plan, simulatePlan(plan)));
-    const gaveUp = (caveats: readonly string[]): string[] => caveats.filter((one) => one.includes('n2'));
+  function unseenIn(seed: number) {
+    const plan = planTrial(timedCampaignOf(options), seed);
+    const caveats = [message('catch-up-no-commit', { node: 'n2' })];
+    return trialOf(plan, { ...simulatePlan(plan), caveats });
+  }
+
+  it('gets one line in a campaign, however many seeds could not see it and in whichever order', () => {
+    const trials = [3, 1, 2].map(unseenIn);
+    const unseen = (caveats: readonly string[]): string[] => caveats.filter((one) => one.includes('n2'));
     const summary = summaryOf(trials);
-    assert.deepEqual(gaveUp(summary.caveats), [`3 seeds, first seed 1: ${gaveUp(trials[1]!.caveats!)[0]}`]);
+    assert.deepEqual(unseen(summary.caveats), [`3 seeds, first seed 1: ${unseen(trials[1]!.caveats!)[0]}`]);
     assert.deepEqual(summaryOf(trials.toReversed()).caveats, summary.caveats);
-    assert.match(
-      gaveUp(localized(summary, 'es').caveats).join(),
-      /^3 semillas, la primera 1: se dejó de esperar a que n2/,
-    );
+    assert.match(unseen(localized(summary, 'es').caveats).join(), /^3 semillas, la primera 1: no se pudo/);
   });
 
-  it('gets one line in a replay, whether its scenario gave up or only another timing', () => {
-    const trialIn = (plan: TrialPlan<NodeModel>) => trialOf(plan, simulatePlan(plan));
-    const gaveUp = trialIn(majorityBehind(1));
-    for (const own of [gaveUp, trialIn(planOf(0))]) {
+  it('gets one line in a replay, whether its scenario could not see it or only another timing', () => {
+    const unseen = unseenIn(1);
+    for (const own of [unseen, trialOf(planOf(0), simulatePlan(planOf(0)))]) {
       const exact = { what: 'scenario', trials: [own] } as const;
-      const { caveats } = replaySummary([exact, { what: 'timings', trials: [gaveUp, gaveUp] }], false, true);
-      const lines = caveats.filter((caveat) => caveat.includes('gave up'));
-      assert.match(lines.join('\n'), /^seed 1: gave up waiting for n2 [^\n]*$/);
+      const { caveats } = replaySummary([exact, { what: 'timings', trials: [unseen, unseen] }], false, true);
+      const lines = caveats.filter((caveat) => caveat.includes('could not check'));
+      assert.match(lines.join('\n'), /^seed 1: could not check that n2 [^\n]*$/);
     }
   });
 
@@ -158,11 +162,11 @@ describe('a node whose copy is behind', () => {
     );
   });
 
-  it('is only a warning outside virtual time', () => {
+  it('is only a doubt outside virtual time', () => {
     const { runner, endMs } = runWith(() => missing, {});
     assert.equal(runner.stall, undefined);
-    assert.match(runner.view(0).warnings.join(), /^n3 did not catch up for 10 s/);
-    assert.ok(endMs < 15_000, `${endMs} ms`);
+    assert.match(runner.view(0).warnings.join(), /^n3 did not catch up for 30 s/);
+    assert.ok(endMs < 35_000, `${endMs} ms`);
   });
 
   const correct: Record<string, Parameters<typeof runWith>[0]> = {
@@ -220,14 +224,14 @@ describe('a node whose copy is behind', () => {
         if (request.isOfOwnCopy !== true) return undefined;
         const key = JSON.stringify(request);
         firstAskedMs.set(key, firstAskedMs.get(key) ?? nowMs);
-        return node === nodeId(3) && nowMs < firstAskedMs.get(key)! + 8000 ? missing : current;
+        return node === nodeId(3) && nowMs < firstAskedMs.get(key)! + 24_000 ? missing : current;
       },
       { rate: 200, timeLimitSeconds: 3 },
       {},
     );
     assert.match(
       warningsOf(run),
-      /^gave up waiting for n3 to catch up after 20 s. It was behind, but not stuck/,
+      /^gave up waiting for n3 to catch up after 60 s. It was behind, but not stuck/,
     );
   });
 

@@ -83,8 +83,22 @@ describe('the samples of a declared route', () => {
       assert.deepEqual([invariants.includes('log-matching'), given], [true, []]);
   });
 
+  it('leave open whether a leader whose log got shorter took a snapshot', () => {
+    const { failure, warnings: given } = after(
+      led(2, [1, 1, 1]),
+      led(2, [1, 1, 1]),
+      led(2, [1, 1]),
+      led(2, [1, 1]),
+    );
+    assert.equal(failure, null);
+    assert.match(given.join(), /at index 3\. That is a violation, unless a snapshot .* "logFrom"$/);
+  });
+
   it('warn about a log that ends before its commit index, and about a commit index that falls', () => {
-    assert.match(after(led(8, [1]), led(9, [1])).warnings.join(), /^the invariants on logs were not checked/);
+    assert.match(
+      after(led(8, [1]), led(9, [1])).warnings.join(),
+      /its log ends at index 1\. That is a violation, unless/,
+    );
     const { failure, warnings: given } = after(led(1, [1]), led(0, [1]));
     assert.equal(failure, null);
     assert.match(given.join(), /^a commit index from GET \/state decreased/);
@@ -102,10 +116,7 @@ describe('the samples of a declared route', () => {
 
   it('name lost entries before a snapshot as the reason for a short log', () => {
     const { warnings: given } = after(led(8, [1]), led(9, [1]));
-    assert.match(
-      given.join(),
-      /has lost committed entries, which is a bug, or it has taken a snapshot .*"logFrom"/,
-    );
+    assert.match(given.join(), /^n1 has committed entry 7, .* unless a snapshot .*"logFrom"/);
   });
 
   it('say how entries were renumbered in an explanation', () => {

@@ -127,7 +127,8 @@ describe('the findings of a watch', () => {
   it('name the field that a compacted log lacks', () => {
     const whole = { ...leads, commit: 3, log: [2, 2, 2] };
     const watch = watchAfter([leads, { ...whole, role: 'follower', log: [2] }, whole]);
-    assert.deepEqual(watch.findings().warnings, [message('log-compacted', { name: route.name })]);
+    const finding = message('committed-past-log', { node: 'n2', committed: 3, end: 1 });
+    assert.deepEqual(watch.findings().warnings, [message('unless-compacted', { finding, name: route.name })]);
   });
 
   it('say what declaring the state atomic would find, without accusing', () => {
