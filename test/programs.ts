@@ -7,6 +7,7 @@ import { prerequisites } from './suite/channels.ts';
 /** The Debian package of each program. */
 const packages = {
   'redis-server': 'redis-server',
+  'valkey-server': 'valkey-server',
   etcd: 'etcd-server',
   patroni: 'patroni python3-etcd',
   python3: 'python3',

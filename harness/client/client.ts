@@ -58,7 +58,7 @@ export interface ClientPort {
   /** Sends a request. Returns the id with which its outcome will be delivered. */
   send(node: NodeId, request: WireRequest, timeoutMs: number): number;
   /** Receives the end of each attempt to write, including the redirects that the history omits. */
-  readonly onWrite?: ((node: NodeId, isAccepted: boolean) => void) | undefined;
+  readonly onWrite?: ((node: NodeId, isAccepted: boolean, key?: string) => void) | undefined;
   /** Receives each response, including the redirects that the history omits. */
   readonly onResponse?: ((response: NodeResponse) => void) | undefined;
   /** Increments a coverage probe. */
@@ -199,7 +199,7 @@ export class Client {
     if (outcome.kind === 'answer')
       this.options.port.onResponse?.({ node, action, request: current.request, outcome, isOk, isRejected });
     // A mismatch is no refusal, and a follower may find one by itself.
-    if (!current.operation.isObserver && !isRejected) this.options.port.onWrite?.(node, isOk);
+    if (!current.operation.isObserver && !isRejected) this.options.port.onWrite?.(node, isOk, keyOf(action));
     switch (classified.kind) {
       case 'ok':
         if (outcome.kind === 'answer' && outcome.body !== undefined)

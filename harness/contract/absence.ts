@@ -11,6 +11,8 @@ export type Absence = {
   readonly servedMs: number | null;
   /** Clients write only at the absent node, so the others had no write to acknowledge. */
   readonly isUnasked?: true;
+  /** The node had keys of its own, so only a write of one of those counted. */
+  readonly isShard?: true;
 };
 
 /** In milliseconds. */

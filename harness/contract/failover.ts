@@ -20,11 +20,13 @@ export interface LeaderObservations {
 /**
  * Why no change of leader was seen, the most telling first.
  * - `kept`: a fault was held to its limit.
+ * - `kept-keys`: the same in a sharded store, where the other shards went on.
  * - `one-writer`: clients write only at the first node, so they could not see another take over.
  * - `unstated`: the manifest does not say whether a node can take over, and the run did not find out.
  */
 export const untestedReasons = [
   'kept',
+  'kept-keys',
   'one-writer',
   'too-short',
   'fixed-leader',
@@ -46,6 +48,6 @@ export interface FailoverReport {
   readonly isLeaderUnknown?: true;
   /** Each node was taken away, and the others accepted a write within this time. */
   readonly servedWithinMs?: number;
-  /** For `kept`: how long the node was away, if not `holdLimitSeconds`. */
+  /** For `kept` and `kept-keys`: how long the node was away, if not `holdLimitSeconds`. */
   readonly awaySeconds?: number;
 }

@@ -210,11 +210,12 @@ function failuresIn(value: Json | undefined): FaultEvent['failures'] {
   return new Map(stored.map(([node, failure]) => [node, decodeProcessFailure(failure)]));
 }
 
-function absenceIn({ awayMs, servedMs, isUnasked }: JsonObject): Omit<Absence, 'node'> {
+function absenceIn({ awayMs, servedMs, isUnasked, isShard }: JsonObject): Omit<Absence, 'node'> {
   return {
     awayMs: numberIn(awayMs) ?? 0,
     servedMs: numberIn(servedMs) ?? null,
     ...(isUnasked === true && { isUnasked }),
+    ...(isShard === true && { isShard }),
   };
 }
 

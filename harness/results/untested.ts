@@ -150,7 +150,7 @@ export function untestedFailover(
 ): readonly Untested[] {
   const reason = failover?.untested;
   // A system with a fixed leader claims no failover, and one that kept its leader was tested.
-  if (reason === undefined || reason === 'fixed-leader' || reason === 'kept') return [];
+  if (reason === undefined || ['fixed-leader', 'kept', 'kept-keys'].includes(reason)) return [];
   const how =
     reason === 'one-writer' || reason === 'no-leader' ? message(`to-test-failover-${reason}`) : byTiming;
   return [entry('failover', message('untested-failover'), how)];

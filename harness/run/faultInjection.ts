@@ -216,6 +216,8 @@ export class FaultInjection implements DirectedFaults {
   /** Called with every event of the history. */
   observe(op: Op): void {
     if (this.triggered === null || !isAcknowledgedWrite(op)) return;
+    // A write to another shard does not show that the others have moved on.
+    if (this.leaderWatch.keyOwners.isSharded) return;
     const shortened = this.triggered.onWrite(op.node, this.parts.port.elapsedMs());
     for (const { id, endMs } of shortened) this.nemesis.endAt(id, endMs);
     if (shortened.length > 0) this.planNemesis();

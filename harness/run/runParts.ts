@@ -138,8 +138,8 @@ export class RunParts implements DirectedRun {
       prng: createPrng(config.seed).fork('run'),
       record: (op) => this.record(op),
       amend: (call, completion, nowNs) => this.director?.amend?.(call, completion, nowNs) ?? completion,
-      onWrite: (node, isAccepted) => {
-        this.faults.leaderWatch.onWrite(node, isAccepted);
+      onWrite: (node, isAccepted, key) => {
+        this.faults.leaderWatch.onWrite(node, isAccepted, key);
         if (isAccepted) this.progress.onWriteAccepted(node);
       },
       onResponse: (response) => {

@@ -8,11 +8,12 @@ import type { Language } from '../../harness/contract/language.ts';
 import type { Validity } from '../../harness/contract/verdict.ts';
 import { duration } from './format.ts';
 
-interface FailoverWords extends Record<Exclude<UntestedReason, 'kept'>, string> {
+interface FailoverWords extends Record<Exclude<UntestedReason, 'kept' | 'kept-keys'>, string> {
   readonly changes: string;
   readonly unseen: string;
   readonly untested: string;
   readonly kept: (seconds: number) => string;
+  readonly 'kept-keys': (seconds: number) => string;
   readonly served: (time: string) => string;
 }
 
@@ -23,6 +24,7 @@ const failoverWords: Readonly<Record<Language, FailoverWords>> = {
     untested: 'failover was not tested',
     served: (time) => `each node was taken away, and the others accepted a write within ${time}`,
     kept: (seconds) => `no node took over in ${seconds} s without the leader`,
+    'kept-keys': (seconds) => `no key of an absent node was seen to be written elsewhere in ${seconds} s`,
     'one-writer':
       'clients write only at the first node. If another can take over, remove "writes" from "api"',
     'too-short': 'no fault lasted until one',
@@ -39,6 +41,8 @@ const failoverWords: Readonly<Record<Language, FailoverWords>> = {
     untested: 'no se probó el relevo del líder',
     served: (time) => `se apartó cada nodo, y los demás aceptaron una escritura en ${time} como mucho`,
     kept: (seconds) => `ningún nodo lo sustituyó en ${seconds} s de ausencia`,
+    'kept-keys': (seconds) =>
+      `no se vio que ninguna clave de un nodo ausente se escribiera en otro en ${seconds} s`,
     'one-writer':
       'los clientes solo escriben en el primer nodo. Si otro puede sustituirlo, quita "writes" de "api"',
     'too-short': 'ningún fallo duró lo suficiente',
@@ -75,8 +79,8 @@ export function failoverFacts({ failover, valid }: Judged, language: Language): 
   if (untested !== undefined && valid !== true) return [];
   const parts = [isLeaderUnknown ? words.unseen : `${leaderChanges}`];
   if (servedWithinMs !== undefined) parts.push(words.served(duration(servedWithinMs * 1e6, language)));
-  if (untested !== undefined)
-    parts.push(`${words.untested}: ${untested === 'kept' ? words.kept(awaySeconds) : words[untested]}`);
+  const why = untested && words[untested];
+  if (why !== undefined) parts.push(`${words.untested}: ${typeof why === 'string' ? why : why(awaySeconds)}`);
   return [{ name: words.changes, value: parts.join('; ') }];
 }
 

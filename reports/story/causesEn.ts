@@ -53,7 +53,7 @@ export const causesEn: Sentences['causes'] = {
       quorum: 'a write was acknowledged before it had reached a write quorum',
     },
     fix: {
-      any: 'check that a write waits for a majority of all nodes, and that each node knows all the others',
+      any: 'check that a write waits for a majority of the nodes that store its key, and that each node knows all the others',
       raft: 'check that the leader replies only once that very entry is committed, counts the majority correctly, and knows all members',
       'leader-follower':
         'check that the leader waits for the required number of distinct followers, and fails the write if they do not confirm',

@@ -55,7 +55,7 @@ export const causesEs: Sentences['causes'] = {
       quorum: 'una escritura se confirmó antes de llegar a un quórum de escritura',
     },
     fix: {
-      any: 'comprueba que una escritura espera a la mayoría de todos los nodos, y que cada nodo conoce a todos los demás',
+      any: 'comprueba que una escritura espera a la mayoría de los nodos que guardan su clave, y que cada nodo conoce a todos los demás',
       raft: 'comprueba que el líder responde solo tras el commit de esa misma entrada, que cuenta bien la mayoría y que conoce a todos los miembros',
       'leader-follower':
         'comprueba que el líder espera el mínimo de confirmaciones de seguidores distintos, y que devuelve un error si no llegan',

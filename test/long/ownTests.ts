@@ -34,6 +34,20 @@ export const inventoryUnits: readonly Unit[] = [
   ...inventory('locked', true),
 ];
 
+/** Only a partition that outlasts the failover of its own shard shows the loss. */
+export const valkeyUnit: Unit = {
+  name: 'Valkey Cluster without WAIT loses writes under the default partitions',
+  seconds: 80,
+  isFurther: true,
+  lacking: () => [...missingProgram('valkey-server'), ...[whyNoNamespaces()].filter((why) => why !== null)],
+  run: () =>
+    withTemporaryFolder(join(tmpdir(), 'ordeal-valkey-'), async (out) => {
+      const system = 'test/examples/valkey-cluster/valkey-cluster.ordeal.ts';
+      const { valid, reasons } = await runTest({ system, seed: 1, out });
+      return { passed: valid === false, figure: reasons.join('; ') };
+    }),
+};
+
 /** `.ci/install` does not install Patroni, so a release does not wait for it. */
 export const patroniUnit: Unit = {
   name: 'Patroni with etcd loses no write under the default faults',

@@ -15,7 +15,7 @@ import { mutationUnits } from './mutation/units.ts';
 import { namedFunctionUnits } from './namedFunctions.ts';
 import { nativeUnits } from './native.ts';
 import { newestUnits } from './newest.ts';
-import { inventoryUnits, patroniUnit } from './ownTests.ts';
+import { inventoryUnits, patroniUnit, valkeyUnit } from './ownTests.ts';
 import { pairUnits } from './pairs.ts';
 import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
@@ -40,7 +40,7 @@ export const kinds: readonly Kind[] = [
   },
   {
     module: 'test/long/ownTests.ts',
-    units: [patroniUnit, ...inventoryUnits],
+    units: [patroniUnit, valkeyUnit, ...inventoryUnits],
     folders: ['harness/targets/custom'],
   },
   {

@@ -25,7 +25,7 @@ export function failoverSightings({ run, events }: RunScene): readonly Sighting[
   const isDue = run.config.failover === 'required' && report.isLeaderUnknown !== true;
   if (isDue && wasHeld && report.untested !== undefined && heldBypassedLinks(run, events))
     return missed(failoverDueMin, message('leader-not-cut-off'), ['partition']);
-  if (report.untested === undefined || report.untested === 'kept' || report.untested === 'one-writer')
+  if (report.untested === undefined || ['kept', 'kept-keys', 'one-writer'].includes(report.untested))
     return [{ seen: 1, due: 1 }];
   if (holdOutcomeIn(events) !== undefined) return [{ seen: 1, due: 1 }];
   if (report.untested !== 'too-short') return [];
@@ -84,7 +84,8 @@ function whyNoTakeover(
   if (vain.length === 0 || (config.failover === 'fixed-leader' && !isTakeoverUnstated(config)))
     return undefined;
   if (vain.some(({ isUnasked }) => isUnasked)) return { untested: 'one-writer' };
-  return { untested: 'kept', awaySeconds: Math.round(Math.max(...vain.map(({ awayMs }) => awayMs)) / 1000) };
+  const awaySeconds = Math.round(Math.max(...vain.map(({ awayMs }) => awayMs)) / 1000);
+  return { untested: vain.some(({ isShard }) => isShard) ? 'kept-keys' : 'kept', awaySeconds };
 }
 
 function whyUntested(

@@ -6,13 +6,15 @@
  *
  * Some writes wait at the absent node until it is back. A leader that was replaced meanwhile may acknowledge them only then.
  *
+ * If the nodes divide the keys among them, only a write of one of the absent node's keys counts as service.
+ *
  * A system whose nodes have roles has said which it can do without. There only the leader has a turn, until it is replaced.
  */
 import type { NodeId } from '../../base/ids.ts';
 import { createPrng } from '../../base/prng.ts';
 import { waitingWritesMax } from '../../client/waitingWrites.ts';
 import { absenceEvent, absenceLimits, type Absence } from '../../contract/absence.ts';
-import type { RunConfig } from '../../contract/config.ts';
+import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent, type HoldOutcome } from '../../contract/faultEvent.ts';
 import { ordinaryPace } from '../../contract/pace.ts';
@@ -25,6 +27,7 @@ import type { RunnerOptions } from '../runnerOptions.ts';
 import { Reactions } from '../situations/reactions.ts';
 import { Stage, type Aim } from '../situations/stage.ts';
 import { sleep, sleepUntil, waitUntil, type Waits } from '../waits.ts';
+import { dividesKeys, ownKeyOf } from './shards.ts';
 
 /** How often a run that is past its time limit asks whether they are over. */
 const stepMs = 100;
@@ -42,9 +45,21 @@ export function absencesMaxMs({ schedule, nodes }: RunConfig): number {
   return nodes * turnsMs.reduce((sum, ms) => sum + ms, 0);
 }
 
+/** The absence of one node. */
+interface Turn {
+  readonly node: NodeId;
+  readonly sinceMs: number;
+  readonly limitMs: number;
+  /** The node serves some keys, and others do not. */
+  readonly isShard: boolean;
+  /** One of those that the run may write. */
+  readonly key: string | undefined;
+}
+
 /** At most one node is away at a time, and it has returned before the next turn begins. The run heals only once `isDone`, or is cut short. */
 export class Absences {
   private isDone = false;
+  private isSurveyed = false;
   private readonly run: DirectedRun;
   private readonly options: RunnerOptions;
   private readonly steps: FaultSteps;
@@ -160,8 +175,18 @@ export class Absences {
       const hadServed = yield* this.awaitService(stage);
       // Without service, an absence would show nothing. The end of the run finds out what is wrong.
       if (!hadServed || run.progress.stall !== undefined) return;
+      if (!this.isSurveyed) yield* this.surveyKeys();
       yield* this.playTurn(stage, entry, node);
     }
+  }
+
+  /** A leader that the nodes name, or a proxy, takes every key. */
+  private *surveyKeys(): Waits {
+    const { leaderWatch } = this.run.faults;
+    const { config, description } = this.options;
+    this.isSurveyed = true;
+    if (testsReferenceModel(config) || description.roster.isProxied || leaderWatch.observed.isNamed) return;
+    if (!leaderWatch.keyOwners.isSharded && (yield* dividesKeys(this.run))) leaderWatch.onSharded();
   }
 
   /** The last fault may have left the system in an election, which can take far longer than its known pace. */
@@ -174,6 +199,9 @@ export class Absences {
     const { clients, port } = this.run;
     const isWorthWaiting = this.vain < vainMax && !this.isKnownToBeVain(node);
     const limitMs = isWorthWaiting ? entry.durationMs : Math.min(entry.durationMs, absenceLimits.shortMs);
+    const { keyOwners } = this.run.faults.leaderWatch;
+    const key = keyOwners.isSharded ? yield* ownKeyOf(this.run, node) : undefined;
+    const isShard = key !== undefined || (keyOwners.isSharded && keyOwners.hasKeys(node));
     // Later writes to the same keys would cover one that is acknowledged and lost.
     let restsLeft = 0;
     const restKeys = (): void => {
@@ -187,10 +215,16 @@ export class Absences {
     stage.restKeys();
     restsLeft = waitingWritesMax;
     yield* stage.divideClients([node]);
-    const servedMs = yield* this.awaitOthers(stage, node, sinceMs, limitMs);
+    const servedMs = yield* this.awaitOthers(stage, { node, sinceMs, limitMs, isShard, key });
     const awayMs = Math.round(port.elapsedMs() - sinceMs);
     yield* this.bringBack(stage, node, away);
-    const absence: Absence = { node, awayMs, servedMs, ...(!this.canAskOthers(node) && { isUnasked: true }) };
+    const absence: Absence = {
+      node,
+      awayMs,
+      servedMs,
+      ...(!this.canAskOthers(node) && { isUnasked: true }),
+      ...(isShard && { isShard }),
+    };
     record(this.run, { f: absenceEvent, value: absence });
     yield* this.awaitReturn(stage, servedMs ?? awayMs);
   }
@@ -207,13 +241,16 @@ export class Absences {
   }
 
   /** Returns how long the others needed to accept a write, or null if they accepted none. */
-  private *awaitOthers(stage: Stage, node: NodeId, sinceMs: number, limitMs: number): Waits<number | null> {
+  private *awaitOthers(stage: Stage, turn: Turn): Waits<number | null> {
     const { port, progress } = this.run;
     const { wait } = stage;
+    const { node, sinceMs, limitMs, isShard } = turn;
     const others = stage.except(node);
     const awayMs = (): number => Math.round(port.elapsedMs() - sinceMs);
-    let hasServed = yield* wait.firstWrite(others, limitMs / wait.paceMs);
-    if (!hasServed && this.isTakeoverClaimed(others)) {
+    let hasServed = yield* isShard
+      ? this.awaitHeir(stage, turn)
+      : wait.firstWrite(others, limitMs / wait.paceMs);
+    if (!hasServed && !isShard && this.isTakeoverClaimed(others)) {
       const furtherMs = this.options.isLive === true ? absenceLimits.usualMs : undefined;
       hasServed = (yield* progress.demandAfter(others, awayMs(), furtherMs)) !== undefined;
     }
@@ -227,6 +264,14 @@ export class Absences {
     yield* wait.service(others, 1);
     yield* wait.elapse(Math.max(0, leastMs - awayMs()) / wait.paceMs);
     return servedMs;
+  }
+
+  /** Whether another node took a key of the absent one. Without a key to try, that cannot be seen, but gets its time. */
+  private *awaitHeir(stage: Stage, { node, limitMs, key }: Turn): Waits<boolean> {
+    if (key !== undefined)
+      return (yield* this.run.progress.awaitService(stage.except(node), limitMs, key)) !== undefined;
+    yield* sleep(this.run.port, limitMs);
+    return false;
   }
 
   /**

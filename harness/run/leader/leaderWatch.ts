@@ -16,6 +16,7 @@ import type { LeaderSource } from '../../contract/faultEvent.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { RaftState } from '../../contract/trace.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
+import { KeyOwners } from './keyOwners.ts';
 import { nodeNamed, RouteHint } from './routeHint.ts';
 import { Succession, type Claim } from './succession.ts';
 import { Writers } from './writers.ts';
@@ -70,6 +71,7 @@ export class LeaderWatch {
   elections = 0;
   /** A leader has accepted a write and then lost its term, with no fault in between. */
   hadCalmElection = false;
+  readonly keyOwners = new KeyOwners();
   /** The stated leader has accepted a write since the last fault. */
   private hasServedInCalm = false;
   private changesByTerm = 0;
@@ -203,11 +205,13 @@ export class LeaderWatch {
   }
 
   /** Receives the outcome of one attempt to write. */
-  onWrite(node: NodeId, isAccepted: boolean): void {
+  onWrite(node: NodeId, isAccepted: boolean, key?: string): void {
     const { writers, isCalm, options } = this;
     this.hasServedInCalm ||= isAccepted && isCalm && node === this.stated;
     // A proxy does not tell which node served a request.
     if (options.trust === 'certain' || !options.nodes().includes(node)) return;
+    if (isCalm && key !== undefined) this.keyOwners.onWrite(node, key, isAccepted);
+    if (this.keyOwners.isSharded) this.onSharded();
     if (isAccepted) writers.onAccepted(node, isCalm);
     else writers.onRefused(node, isCalm);
     if (!isAccepted) this.byWrites.onStatement(node, null);
@@ -222,11 +226,19 @@ export class LeaderWatch {
     this.announce();
   }
 
+  /** The nodes divide the keys, so writes show no leader, and what looked like its changes were changes of key. */
+  onSharded(): void {
+    this.keyOwners.isSharded = true;
+    this.writers.isShared = true;
+    this.announce();
+  }
+
   setCalm(isCalm: boolean): void {
     this.isCalm = isCalm;
     if (isCalm) return;
     this.hasServedInCalm = false;
     this.writers.onFault();
+    this.keyOwners.onFault();
     this.byStatus.onFault();
     this.byWrites.onFault();
   }
@@ -308,7 +320,8 @@ export class LeaderWatch {
   }
 
   private announce(): void {
-    this.changes = Math.max(this.changesByTerm, this.byStatus.changes, this.byWrites.changes);
+    const byWrites = this.keyOwners.isSharded ? 0 : this.byWrites.changes;
+    this.changes = Math.max(this.changesByTerm, this.byStatus.changes, byWrites);
     const { target } = this;
     if (target === this.announced) return;
     this.announced = target;

@@ -10,7 +10,7 @@ import type { BackgroundRequests } from '../backgroundRequests.ts';
 import { separateWriteOf, type FirstWriteOptions } from '../firstWrite.ts';
 
 /** Some clients take a key for the number in it, which must not be that of a workload's key. */
-const key = 'probe999999';
+const usualKey = 'probe999999';
 /** Reports follow a value through the messages, and must not mistake a probe's for a workload's. */
 const firstValue = 900_000;
 
@@ -18,6 +18,7 @@ const firstValue = 900_000;
 export function probeAction(
   system: Pick<FirstWriteOptions, 'workload' | 'profile'>,
   number: number,
+  key: string = usualKey,
 ): Action | undefined {
   const action = separateWriteOf(system, key, firstValue + number);
   return action?.kind === 'acquire' ? undefined : action;
@@ -25,7 +26,7 @@ export function probeAction(
 
 /** The values of the first `count` probes. */
 export function probeWrites(count: number): readonly ProbeWrites[] {
-  return count === 0 ? [] : [{ key, first: firstValue, last: firstValue + count - 1 }];
+  return count === 0 ? [] : [{ key: usualKey, first: firstValue, last: firstValue + count - 1 }];
 }
 
 export interface ProbesOptions {

@@ -187,11 +187,20 @@ export class ProgressCheck {
   }
 
   /** Returns the node that accepted a write within the limit, if any did. */
-  *awaitService(group: readonly NodeId[], limitMs: number): Waits<NodeId | undefined> {
+  *awaitService(group: readonly NodeId[], limitMs: number, key?: string): Waits<NodeId | undefined> {
     if (!this.canProbe) return undefined;
-    const probes = this.newProbes();
+    const probes = this.newProbes(key);
     yield* this.probe(probes, group, limitMs);
     return probes.servedBy;
+  }
+
+  /** Sends the node one write of this key. Undefined if there is no such write, or no response within a pace. */
+  *accepts(node: NodeId, key: string): Waits<boolean | undefined> {
+    if (!this.canProbe) return undefined;
+    const probes = this.newProbes(key);
+    probes.send(node, 2 * this.paceMs, this.options.port.nowNs);
+    yield* this.watch.until(() => probes.isAnswered, this.paceMs);
+    return probes.isAnswered ? probes.servedBy !== undefined : undefined;
   }
 
   /** Sends the node this many probes at once, or as many as its manifest has clients. Each times out after so many `paces`. */
@@ -244,9 +253,9 @@ export class ProgressCheck {
     this.stall = { ...this.stallAt(node, lines), isLeftBehind: true };
   }
 
-  private newProbes(): Probes {
+  private newProbes(key?: string): Probes {
     const { requests, profile } = this.options;
-    const nextAction = (): Action => probeAction(this.options, this.sent++)!;
+    const nextAction = (): Action => probeAction(this.options, this.sent++, key)!;
     const onAccepted = (): void => {
       this.watch.acceptedProbes++;
     };
