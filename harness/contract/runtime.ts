@@ -264,6 +264,8 @@ export interface Run {
   readonly isProbing?: boolean;
   /** True once it only waits for nodes to catch up, or plays edge cases. Unless that fails, nothing that happens from then on is part of the run. */
   readonly isInEpilogue?: boolean;
+  /** True while its requests are meant to race. A simulator then often holds the threads of a program. */
+  readonly holdsThreads?: boolean;
   /** What it could not check, whatever the verdict. */
   readonly caveats?: readonly Phrase[];
   /** Set if it will be judged. */

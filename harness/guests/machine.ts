@@ -92,13 +92,19 @@ export interface Guest {
   readonly isRemote?: boolean;
   /** Whether a thread has been stopped between two statements that it would run without waiting. */
   readonly isMidUpdate?: boolean;
-  /** While it is observed, a guest pre-empts no thread. */
-  observe?(isObserved: boolean): void;
+  /** Precedes each step. */
+  setSwitching?(switching: Switching): void;
   /** For a test function: `FILE:LINE` of the code that is running, even in the middle of a step. */
   readonly place?: () => string;
   /** An error escaped from the program's code, or one of its promises was rejected without a handler. */
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
 }
+
+/**
+ * How threads are interrupted where they do not wait: `never` while the node's state is sampled, `often` while the run holds threads,
+ * and otherwise as `Machine.preempts` says.
+ */
+export type Switching = 'never' | 'usual' | 'often';
 
 /** The threads that one node may have at a time. Each is a real thread, with a stack. */
 export const threadsMax = 1000;

@@ -209,9 +209,10 @@ function partsOf(
   node: NodeId,
   simulation: Simulation,
   { run, personality: { slowSyncs }, prng, debugged, stepCpuMs }: ProgramSetup,
-): Pick<ProcessSetup, 'prng' | 'slowDisk' | 'debugged' | 'stepCpuMs'> {
+): Pick<ProcessSetup, 'prng' | 'slowDisk' | 'debugged' | 'stepCpuMs' | 'holdsThreads'> {
   return {
     stepCpuMs,
+    holdsThreads: () => run.holdsThreads === true,
     debugged: debugged?.node === node ? debugged : undefined,
     prng: prng.fork(node),
     slowDisk:

@@ -14,7 +14,7 @@ import { explainCrash } from './crashText.ts';
 import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
 import { placeLoss } from './losses.ts';
-import type { Guest, Launch, Machine, OutputStream } from './machine.ts';
+import type { Guest, Launch, Machine, OutputStream, Switching } from './machine.ts';
 import { NodeFolders, peekInto, peekOnDisk, type MountedNodes, type Peek } from './nodeFolders.ts';
 import type { PausePoints } from './pausePoints.ts';
 import type { SlowDisk } from './slowDisk.ts';
@@ -42,6 +42,7 @@ export interface ProcessSetup
   readonly stdin: string | undefined;
   readonly pausePoints?: PausePoints | undefined;
   readonly slowDisk?: SlowDisk | undefined;
+  readonly holdsThreads?: () => boolean;
   /** Called when a sync begins on a `slowDisk`. */
   readonly onSync?: (node: NodeId) => void;
   readonly onTooManyThreads?: (node: NodeId) => void;
@@ -158,7 +159,6 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   /** Marks the start of a request for its state at this path, or with null its end. */
   observe(path: string | null): void {
     this.observedAt = path;
-    this.instance?.guest?.observe?.(path !== null);
   }
 
   start(ready: (problem: string | null) => void, env?: Variables, prepared?: FolderChanges): void {
@@ -294,8 +294,14 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.ranUs = simulation.scheduler.nowUs;
     simulation.hash.number(simulation.scheduler.nowUs);
     simulation.hash.text(this.node);
+    instance.guest.setSwitching?.(this.switching);
     turns.enter(this.node, instance.guest, run);
   };
+
+  private get switching(): Switching {
+    if (this.observedAt !== null) return 'never';
+    return this.setup.holdsThreads?.() === true ? 'often' : 'usual';
+  }
 
   private end(): void {
     const { instance } = this;

@@ -34,6 +34,8 @@ export interface Director extends WatchingPart {
   readonly readsAll?: boolean | undefined;
   /** Whether the run ends as soon as it is done, with its faults in place. */
   readonly skipsHealing?: boolean;
+  /** As in `Run`. */
+  readonly holdsThreads?: boolean;
 }
 
 /** The parts of a run that a `Director` controls. */

@@ -95,6 +95,10 @@ export class Runner implements Run {
     return this.followUps?.isInEpilogue === true;
   }
 
+  get holdsThreads(): boolean {
+    return this.parts.director?.holdsThreads === true;
+  }
+
   /** A snapshot of the run. */
   view(nowNs: number): RunView {
     const { port, clients, faults, director, progress } = this.parts;

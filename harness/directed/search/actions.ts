@@ -40,6 +40,8 @@ export interface SetFaults {
   readonly faults: readonly DrawnFault[];
   /** In the first action: the run starts as soon as the nodes listen, and not once they have accepted a write. */
   readonly atStartUp?: true;
+  /** Until the next change, the simulator often holds threads, so that those of overlapping requests and messages interleave. */
+  readonly holdsThreads?: true;
   /** They change at this message of a node, whatever causes it, or else after `withinMs`. */
   readonly atMessage?: { readonly node: number; readonly after: Boundary; readonly withinMs: number };
 }

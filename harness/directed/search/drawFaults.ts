@@ -17,7 +17,7 @@ export interface Outage {
 }
 
 export const modes = ['drop', 'hold', 'reset'] as const;
-export type Mode = (typeof modes)[number];
+export type Mode = NonNullable<DrawnFault['mode']>;
 
 /** Whom an outage concerns, and how it treats their messages. */
 export interface Aim {
@@ -66,7 +66,7 @@ export function drawAbsence(
   { faults = [] }: Conditions,
   { nodes, proxy }: Layout,
   prng: Prng,
-  mode: Mode = prng.pick(['drop', 'drop', 'reset', 'reset', 'hold']),
+  mode: Mode = prng.pick(['drop', 'silent', 'reset', 'reset', 'hold']),
 ): Absence {
   const allBut = (node: number): number[] => nodes.filter((other) => other !== node);
   const isolated: Absence = (node) => [isolation(node, mode)];

@@ -22,6 +22,12 @@ export function atLevel(level: RequestLevel, { omits: _, ...request }: Send): Se
   return { ...request, level };
 }
 
+/** An increment gets an amount above the sum of all usual ones, so that those of other nodes cannot hide its loss. */
+export function outweighing(update: Send): Send {
+  const { omits: _, ...stated } = update;
+  return update.send === 'add' ? { ...stated, value: valueLimit - 1 } : update;
+}
+
 export class Clients {
   readonly keys: string[] = [];
   /** The key of each update so far. */

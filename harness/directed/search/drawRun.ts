@@ -19,6 +19,7 @@ import { LateMessageEpisode } from './lateMessageEpisode.ts';
 import { MixedEpisode } from './mixedEpisode.ts';
 import { OverlaidEpisode, type Overlay } from './overlaidEpisode.ts';
 import { OverlapEpisode } from './overlapEpisode.ts';
+import { RaceEpisode } from './raceEpisode.ts';
 import { ReadRepairEpisode } from './readRepairEpisode.ts';
 import { RepairEpisode } from './repairEpisode.ts';
 import { fitsSearch } from './testExcerpt.ts';
@@ -57,9 +58,11 @@ function sizedRun(statement: Statement, layout: Layout, seed: number, prng: Prng
 
 /** `turn` counts the small runs. */
 function smallRun(statement: Statement, layout: Layout, turn: number, prng: Prng): readonly SearchAction[] {
-  if (layout.proxy === undefined) return withinSizes(overlaidRun(statement, layout, turn, prng), statement);
-  // Many mistakes in elections need a leader that is lost just after a write. Mixed episodes aim at that, so they keep every other run.
-  if (turn % 2 === 1) return [...mixedRun(statement, layout, prng)];
+  const races = turn % 2 === 1 ? [new RaceEpisode('b', statement, layout, prng.fork('race'))] : [];
+  if (layout.proxy === undefined)
+    return withinSizes([...overlaidRun(statement, layout, turn, prng), ...races], statement);
+  // Many mistakes in elections need a leader that is lost just after a write. These episodes aim at that, so they keep every other run.
+  if (races.length > 0) return withinSizes(races, statement, [...mixedRun(statement, layout, prng)]);
   return withinSizes(overlaidRun(statement, layout, turn / 2, prng), statement);
 }
 
@@ -110,6 +113,5 @@ function withinSizes(
 function* mixedRun(statement: Statement, layout: Layout, prng: Prng): Actions {
   // Until a program has had time to find its peers, it need not serve requests.
   if (prng.chance(0.4)) yield { wait: 1000 * statement.patience };
-  for (const [number, keyPrefix] of ['a', 'b'].entries())
-    yield* new MixedEpisode(keyPrefix, statement, layout, prng.fork(`${number}`)).actions();
+  yield* new MixedEpisode('a', statement, layout, prng.fork('0')).actions();
 }

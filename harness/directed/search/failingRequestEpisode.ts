@@ -17,7 +17,7 @@ export class FailingRequestEpisode extends Episode {
     // The last look has cut the links, and a program may take this long to trust them again.
     yield { wait: 1000 * patience };
     yield* [atLevel('ALL', clients.update(key, node)), answers, tick];
-    yield { faults: [isolation(silent, prng.pick(['drop', 'hold']))] };
+    yield { faults: [isolation(silent, prng.pick(['silent', 'hold']))] };
     const failing = prng.chance(0.7) ? clients.update(key, node) : clients.read(key, node);
     yield* [atLevel('ALL', failing), tick];
     yield* [atLevel('QUORUM', clients.update(key, node)), answers];

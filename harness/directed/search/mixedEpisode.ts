@@ -37,7 +37,6 @@ export class MixedEpisode extends Episode {
     yield { faults: this.background };
     const mayRotate = !clients.hasLeader && this.allows('partition');
     if (prng.chance(0.35)) yield* this.briefOutages();
-    else if (this.layout.proxy !== undefined && prng.chance(0.3)) yield* this.failovers();
     else yield* mayRotate && prng.chance(0.45) ? this.rotation() : this.outages();
     yield* this.changeTo([], clients.busy);
     // These meet the repairs that are under way.
@@ -135,20 +134,6 @@ export class MixedEpisode extends Episode {
       if (prng.chance(0.4) || !clients.readsAskPeers) continue;
       yield* [answers, { wait: 1000 * (this.statement.deadlines[0] ?? 0) + tickMs }];
       yield* [...clients.look(keys, false), { faults }];
-    }
-  }
-
-  /** Each leader is lost just after an acknowledgement, and stays away until another has taken over. */
-  private *failovers(): Actions {
-    const { prng, layout, statement, background, clients } = this;
-    for (let left = prng.int(2, 4); left > 0; left--) {
-      yield* [{ faults: background }, { wait: prng.pick(quietMs.slice(0, 3)) }];
-      yield { ...clients.update(clients.newKey()), retries: true };
-      let outage = drawOutage(1, statement, layout, prng);
-      while (!outage.isMinor) outage = drawOutage(1, statement, layout, prng);
-      const faults = [...background, ...outage.faults];
-      yield* [{ faults: [...faults, ...this.restarts(1)] }, { faults }];
-      yield { ...clients.update(clients.newKey()), retries: true };
     }
   }
 

@@ -1,8 +1,8 @@
 /**
- * The run for real processes: no faults, and as many updates at once as may overlap. It looks for races between threads, which the
- * simulator sees only at system calls. One node gets all updates, since those of another could hide one that is missing from a sum.
+ * The run for real processes: no faults, and as many updates at once as may overlap. It looks for races between threads at places
+ * where the simulator switches none. One node gets most updates, and one of each group goes to a peer, which then has news for it.
  */
-import { answers, tick, type Actions } from './drawRequests.ts';
+import { answers, outweighing, tick, type Actions } from './drawRequests.ts';
 import { Episode } from './episode.ts';
 
 /** Conditions without sizes promise no more than the least that they could state. */
@@ -10,6 +10,8 @@ const updatesDefault = 100;
 const updatesMax = 300;
 /** Each is overwritten only a few times, and all conditions allow this many. */
 const keyCount = 40;
+/** The update of a group that goes to a peer. Those before it still race with each other. */
+const newsAt = 2;
 
 export class OverlapEpisode extends Episode {
   *actions(): Actions {
@@ -18,12 +20,14 @@ export class OverlapEpisode extends Episode {
     const keys = Array.from({ length: keyCount }, () => clients.newKey());
     const groups = Math.floor(Math.min(updatesMax, sizes?.updates ?? updatesDefault) / overlap);
     clients.busy = prng.pick(layout.nodes);
+    const peers = layout.nodes.filter((node) => node !== clients.busy);
     // Until a program has had time to find its peers, it need not serve requests.
     if (clients.readsAskPeers) yield { ...clients.read(keys[0]!, clients.busy), retries: true };
     for (let group = 0; group < groups; group++) {
       const shared = prng.chance(0.5) ? prng.pick(keys) : undefined;
       const updated = Array.from({ length: overlap }, () => shared ?? prng.pick(keys));
-      for (const key of updated) yield clients.update(key);
+      for (const [at, key] of updated.entries())
+        yield at === newsAt ? clients.update(key, prng.pick(peers)) : outweighing(clients.update(key));
       yield* [answers, ...clients.look([...new Set(updated)], true), tick];
     }
   }

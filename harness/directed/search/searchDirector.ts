@@ -46,6 +46,7 @@ type Change = DeclaredFault | { readonly stop: string; readonly as: string };
 export class SearchDirector implements Director {
   readonly readsAll = true;
   readonly warnings = [];
+  holdsThreads = false;
   private readonly run: DirectedRun;
   private readonly statement: Statement;
   private readonly cluster: Cluster;
@@ -96,6 +97,7 @@ export class SearchDirector implements Director {
   }
 
   onEnd(): void {
+    this.holdsThreads = false;
     this.record(searchEvents.ending, {});
     this.record('recovery-waived', {});
     const broken = firstBroken(this.history, this.statement, this.cluster);
@@ -219,7 +221,8 @@ export class SearchDirector implements Director {
   }
 
   /** The node's traffic stands still from the message until the new faults are in force. No history shows that, so no restart falls into it. */
-  private *change({ faults, atMessage }: SetFaults): Waits {
+  private *change({ faults, atMessage, holdsThreads }: SetFaults): Waits {
+    this.holdsThreads = holdsThreads === true;
     if (atMessage === undefined) return yield* this.apply(this.changesTo(faults));
     const { port, breakpoint } = this.run;
     const { node, after, withinMs } = atMessage;

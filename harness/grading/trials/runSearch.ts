@@ -7,7 +7,6 @@ import { searchName } from '../../contract/statement.ts';
 import { isAboutCpuLimit } from '../../engine/refusal.ts';
 import { runJobs } from '../jobs.ts';
 import { isVoid } from '../scoring/disturbed.ts';
-import { hasOwnGuest } from '../simulation/language.ts';
 import type { PlannedTrial } from './plan.ts';
 import { onlySimulated, runOnce, type ItemContext } from './runPlanned.ts';
 import { realRunsAtOnce, withDrawnRealRuns, withoutTimedPromises } from './searchTrial.ts';
@@ -49,7 +48,7 @@ async function searchSimulated(trial: PlannedTrial, context: ItemContext): Searc
 }
 
 /**
- * The simulator switches a compiled program's threads only at system calls, so a real run follows a search that has found nothing.
+ * The simulator does not switch threads everywhere, so a real run follows a search that has found nothing. JavaScript has none.
  * It counts only if it breaks a promise that no timing can excuse, or is void.
  */
 async function withOverlappingClients(
@@ -58,7 +57,8 @@ async function withOverlappingClients(
   context: ItemContext,
 ): Searched {
   const program = withoutTimedPromises(context.program);
-  if (trial.hasRealRun !== true || hasOwnGuest(context.language) || program === undefined) return simulated;
+  if (trial.hasRealRun !== true || context.language === 'JavaScript' || program === undefined)
+    return simulated;
   const studentOptions = withoutTimedPromises(context.studentOptions ?? {}) ?? {};
   const real = await runOnce({ ...trial, hasFaults: false }, 'process', {
     ...context,

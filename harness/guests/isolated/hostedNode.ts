@@ -56,7 +56,7 @@ export class HostedNode {
     return [this.result, this.latest?.guest?.isMidUpdate === true];
   }
 
-  handle([node, nowUs, wallMs, isObserved, event]: Call): void {
+  handle([node, nowUs, wallMs, switching, event]: Call): void {
     this.nowUs = nowUs;
     this.wallMs = wallMs;
     this.result = null;
@@ -72,7 +72,7 @@ export class HostedNode {
       else if (kind === 'peek') this.result = peek(latest, first as FolderName, second as string);
       else {
         const { guest } = latest;
-        guest.observe?.(isObserved);
+        guest.setSwitching?.(switching);
         this.parts.turns.enter(node as NodeId, guest, () => this.step(latest, guest, event));
       }
     } catch (error) {

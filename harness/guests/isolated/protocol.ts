@@ -1,6 +1,6 @@
 /** What the worker and a host (hostMain.ts) tell each other. They take turns, with one line of JSON each. */
 import type { Message } from '../effects.ts';
-import type { Machine, Origin, OutputStream } from '../machine.ts';
+import type { Machine, Origin, OutputStream, Switching } from '../machine.ts';
 
 /** The host's ends of the pipes. */
 export const descriptors = { input: 3, output: 4 } as const;
@@ -43,7 +43,7 @@ export type Call = readonly [
   node: string,
   nowUs: number,
   wallMs: number,
-  isObserved: boolean,
+  switching: Switching,
   event: Message,
 ];
 

@@ -2,7 +2,14 @@
 import type { Crash } from '../../contract/crash.ts';
 import { seedOf } from '../../base/prng.ts';
 import { explanationMax, type EffectHandlers, type Message } from '../effects.ts';
-import { neverAgain, Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import {
+  neverAgain,
+  Unsupported,
+  type Guest,
+  type Machine,
+  type OutputStream,
+  type Switching,
+} from '../machine.ts';
 import type { Peek } from '../nodeFolders.ts';
 import { socketEffects } from '../socketBridge.ts';
 import type { WatchdogReport } from '../watchdog.ts';
@@ -31,7 +38,7 @@ export class RemoteGuest implements Guest {
   private readonly machine: Machine;
   private readonly host: Host;
   private readonly effects: EffectHandlers;
-  private isObserved = false;
+  private switching: Switching = 'usual';
 
   constructor(machine: Machine, host: Host) {
     this.machine = machine;
@@ -106,7 +113,7 @@ export class RemoteGuest implements Guest {
       machine.hostname,
       machine.monotonicUs(),
       machine.wallMs(),
-      false,
+      'usual',
       ['copyData', limits],
     ];
     // The run has its verdict, which a host that has ended or misbehaves now must not change.
@@ -122,8 +129,8 @@ export class RemoteGuest implements Guest {
     return Array.isArray(found) ? found.filter((name) => typeof name === 'string') : null;
   };
 
-  observe(isObserved: boolean): void {
-    this.isObserved = isObserved;
+  setSwitching(switching: Switching): void {
+    this.switching = switching;
   }
 
   /** The program's own errors stay in its host, so this one is Ordeal's. */
@@ -133,10 +140,10 @@ export class RemoteGuest implements Guest {
 
   /** Returns the host's result, unchecked. */
   call(event: Message): unknown {
-    const { machine, isObserved } = this;
+    const { machine, switching } = this;
     try {
       const [result, isMidUpdate] = this.host.call(
-        [machine.hostname, machine.monotonicUs(), machine.wallMs(), isObserved, event],
+        [machine.hostname, machine.monotonicUs(), machine.wallMs(), switching, event],
         this.perform,
       );
       this.isMidUpdate = isMidUpdate;

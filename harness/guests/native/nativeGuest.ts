@@ -4,7 +4,7 @@ import { StringDecoder } from 'node:string_decoder';
 import { message } from '../../contract/messages/index.ts';
 import { makeRunnable } from '../../runtime/process/makeRunnable.ts';
 import { Alarm } from '../alarm.ts';
-import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import { Unsupported, type Guest, type Machine, type OutputStream, type Switching } from '../machine.ts';
 import type { Peek } from '../nodeFolders.ts';
 import { holdCpu, releaseCpu } from './affinity.ts';
 import { dispatch } from './calls/index.ts';
@@ -120,8 +120,8 @@ export class NativeGuest implements Guest {
     return this.kernel.threads.some(({ isPreempted }) => isPreempted);
   }
 
-  observe(isObserved: boolean): void {
-    this.scheduler.isObserved = isObserved;
+  setSwitching(switching: Switching): void {
+    this.scheduler.switching = switching;
   }
 
   copyData(limits: DataLimits): DataCopy {

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { message } from '../../contract/messages/index.ts';
 import { Alarm } from '../alarm.ts';
 import { explanationMax, type EffectHandlers, type Message } from '../effects.ts';
-import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import { Unsupported, type Guest, type Machine, type OutputStream, type Switching } from '../machine.ts';
 import { withRealData } from '../nodeFiles.ts';
 import type { Peek } from '../nodeFolders.ts';
 import { socketEffects } from '../socketBridge.ts';
@@ -33,9 +33,9 @@ export class PythonGuest implements Guest {
   private readonly alarm: Alarm;
   private stderr = '';
   private preempted = 0;
-  private isObserved = false;
+  private switching: Switching = 'usual';
   /** What the process has been told. */
-  private knowsObserved = false;
+  private knownSwitching: Switching = 'usual';
 
   constructor(machine: Machine, process: PythonProcess) {
     this.machine = machine;
@@ -117,8 +117,8 @@ export class PythonGuest implements Guest {
     return this.preempted > 0;
   }
 
-  observe(isObserved: boolean): void {
-    this.isObserved = isObserved;
+  setSwitching(switching: Switching): void {
+    this.switching = switching;
   }
 
   copyData(limits: DataLimits): DataCopy {
@@ -152,9 +152,9 @@ export class PythonGuest implements Guest {
 
   private step(...given: readonly Message[]): void {
     if (this.paths === undefined) return;
-    const { machine, isObserved } = this;
-    const events = isObserved === this.knowsObserved ? given : [['observed', isObserved], ...given];
-    this.knowsObserved = isObserved;
+    const { machine, switching } = this;
+    const events = switching === this.knownSwitching ? given : [['switching', switching], ...given];
+    this.knownSwitching = switching;
     const nowUs = machine.monotonicUs();
     this.send([nowUs, Math.round(machine.wallMs() * 1000 - nowUs), events]);
   }

@@ -15,6 +15,7 @@ import { Clients } from '../../../harness/directed/search/drawRequests.ts';
 import { drawOverlappingRun, drawRun } from '../../../harness/directed/search/drawRun.ts';
 import type { Strike } from '../../../harness/directed/search/faultPlan.ts';
 import { OverlaidEpisode } from '../../../harness/directed/search/overlaidEpisode.ts';
+import { RaceEpisode } from '../../../harness/directed/search/raceEpisode.ts';
 import { ReadRepairEpisode } from '../../../harness/directed/search/readRepairEpisode.ts';
 import { RepairEpisode } from '../../../harness/directed/search/repairEpisode.ts';
 import { TestExcerpt } from '../../../harness/directed/search/testExcerpt.ts';
@@ -106,6 +107,12 @@ for (const unit of unitNames)
         assert.deepEqual(new Set(episodes.map(([, failing]) => failing!.send)), new Set(['write', 'read']));
       });
 
+    it('hold threads in at least a third of them', () => {
+      const runs = runsOf();
+      const racing = runs.filter((run) => changesIn(run).some(({ holdsThreads }) => holdsThreads));
+      assert(3 * racing.length >= runs.length, `${racing.length} of ${runs.length}`);
+    });
+
     it('end with a repair that faults strike', () => {
       const bare = withoutRepairs(runsOf);
       for (const [at, run] of runsOf().entries()) {
@@ -140,6 +147,38 @@ describe('an episode whose delays join each other', () => {
     assert.equal(mostDelaysAtOnce(['slow']), 1);
     assert(mostDelaysAtOnce(['slow', 'partition']) >= 3);
   });
+});
+
+describe('an episode of races', () => {
+  const faults: readonly SearchFault[] = ['partition', 'one-way', 'slow'];
+
+  for (const [data, proxy] of [
+    ['causal', undefined],
+    ['register', undefined],
+    ['register', 4],
+  ] as const)
+    it(`lets news in during a burst over slow links, and then loses the node (${data}, proxy ${proxy})`, () => {
+      const statement = { ...common, data, faults };
+      const episode = [...new RaceEpisode('k', statement, { nodes, proxy }, createPrng(1)).actions()];
+      const holding = changesIn(episode).filter(({ holdsThreads }) => holdsThreads);
+      assert.equal(holding.length, 6);
+      for (let turn = 0; turn < 3; turn++) {
+        const [before, released] = holding.slice(2 * turn);
+        const [slow, held] = before!.faults;
+        const node = slow!.from![0]!;
+        assert.deepEqual([slow!.start, held!.mode, held!.to], ['slow', 'hold', [node]]);
+        assert.deepEqual(released!.faults, [slow]);
+        const rest = episode.slice(episode.indexOf(before!));
+        const loss = changesIn(rest)[2]!;
+        const burst = requestsIn(rest.slice(0, rest.indexOf(loss)));
+        assert.equal(burst.length, proxy === undefined ? 5 : 4);
+        assert(burst.every(({ send, at }) => send === 'write' && at === node));
+        assert.deepEqual(rest[rest.indexOf(loss) - 1], { wait: 'answers' });
+        assert(loss.faults.length > 0 && loss.holdsThreads === undefined);
+        for (const { mode, nodes: alone, from, to } of loss.faults)
+          assert(mode !== 'hold' && [alone, from, to].some((group) => String(group) === String(node)));
+      }
+    });
 });
 
 describe('an episode that strikes read repairs', () => {
@@ -283,11 +322,14 @@ describe('an excerpt of a directed test', () => {
 });
 
 describe('the run for real processes', () => {
-  it('sends the stated number of updates to one node, without faults', () => {
+  it('sends the stated number of updates to all nodes, without faults, and the others cannot hide a loss at the busiest', () => {
     const sizes = { updates: 130, backlog: 20 };
     const run = drawOverlappingRun({ ...common, data: 'counter', sizes }, layout);
     const updates = requestsIn(run).filter(({ send }) => send === 'add');
-    assert.deepEqual([updates.length, new Set(updates.map(({ at }) => at)).size], [130, 1]);
+    assert.deepEqual([updates.length, new Set(updates.map(({ at }) => at)).size], [130, 3]);
+    const [busiest, ...others] = Map.groupBy(updates, ({ at }) => at).values();
+    const othersSum = others.flat().reduce((sum, { value }) => sum + value!, 0);
+    assert(busiest!.length > 100 && busiest!.every(({ value }) => value! > othersSum));
     assert.deepEqual(changesIn(run), []);
   });
 

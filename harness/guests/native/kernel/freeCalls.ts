@@ -23,12 +23,16 @@ const freeCallsMax = 1000;
 
 /** Counts the call at which the thread has stopped, and returns whether it is free. */
 export function takeFreeCall(thread: Thread): boolean {
-  const { tracee, process } = thread;
-  const file = outputCalls.has(tracee.callNumber)
-    ? process.descriptors.find(tracee.intArgument(0))
-    : undefined;
+  const { tracee } = thread;
   const isPauseRequest = tracee.callNumber === callNumbers.prctl && tracee.intArgument(0) === pauseOption;
-  const isFree = isPauseRequest || (file instanceof Output && file.isFree);
+  const isFree = isPauseRequest || outputOf(thread)?.isFree === true;
   thread.freeCalls = isFree ? thread.freeCalls + 1 : 0;
   return isFree && thread.freeCalls <= freeCallsMax;
+}
+
+/** The standard stream that the thread's current call is about, if any. */
+export function outputOf({ tracee, process }: Thread): Output | undefined {
+  if (!outputCalls.has(tracee.callNumber)) return undefined;
+  const file = process.descriptors.find(tracee.intArgument(0));
+  return file instanceof Output ? file : undefined;
 }

@@ -1,9 +1,9 @@
 /** Runs the threads of a node, one at a time and in an order that the seed picks, until all of them wait. */
 import { has } from '../bytes.ts';
 import { CallFailure } from '../errors.ts';
-import { threadsMax } from '../../machine.ts';
+import { threadsMax, type Switching } from '../../machine.ts';
 import { simulatorUsOf } from './clock.ts';
-import { takeFreeCall } from './freeCalls.ts';
+import { outputOf, takeFreeCall } from './freeCalls.ts';
 import type { Kernel } from './kernel.ts';
 import { deliverableTo, hasPending, SA } from './signals.ts';
 import type { Outcome, Signal, Thread, Wait } from './tasks.ts';
@@ -20,12 +20,23 @@ const idleCallsMax = 20_000;
 /** Checking a busy loop takes single steps, which cost about as much as this many calls. */
 const callsPerSpin = 50;
 const callsPerMemoryCheck = 4096;
-/** Without stalls, a request would be handled in almost no time, and never overlap with another. Lengths are log-uniform. */
-const stall = { share: 0.02, shortestNs: 10_000, longestNs: 3_000_000 } as const;
+
+/** The share of the calls before which a thread is stalled. Lengths are log-uniform. */
+interface Stalls {
+  readonly share: number;
+  readonly shortestNs: number;
+  readonly longestNs: number;
+}
+
+/** Without stalls, a request would be handled in almost no time, and never overlap with another. */
+const usualStalls: Stalls = { share: 0.02, shortestNs: 10_000, longestNs: 3_000_000 };
+/** Long enough for another request to be handled meanwhile. */
+const holds: Stalls = { share: 0.1, shortestNs: 300_000, longestNs: 20_000_000 };
+/** Most calls belong to a library or the runtime, but a line is printed in the midst of the program's own code. */
+const holdsAtOutput: Stalls = { ...holds, share: 0.6, shortestNs: 3_000_000 };
 
 export class ThreadScheduler {
-  /** While the node's state is being sampled, no thread is stalled. */
-  isObserved = false;
+  switching: Switching = 'usual';
   /** The cost of the turns so far, in system calls. It is the same in every run of a seed. */
   cost = 0;
   private readonly kernel: Kernel;
@@ -108,7 +119,7 @@ export class ThreadScheduler {
 
   private enterCall(thread: Thread): Outcome {
     const { kernel } = this;
-    const { preempts, prng } = kernel.machine;
+    const { prng } = kernel.machine;
     if (takeFreeCall(thread)) return attempt(this.perform, thread);
     kernel.clock.nowNs += callNs;
     thread.process.cpuNs += callNs;
@@ -116,9 +127,15 @@ export class ThreadScheduler {
     else if (++this.calls % callsPerMemoryCheck === 0) enforceLimits(kernel, thread.process);
     if (thread.hasEnded) return 'proceed';
     if (++thread.idleCalls > idleCallsMax) return kernel.backOff(thread, this.preempt(thread, 0));
-    if (preempts && !this.isObserved && prng.chance(stall.share))
+    const stall = this.stallsOf(thread);
+    if (stall !== undefined && prng.chance(stall.share))
       return this.preempt(thread, stall.shortestNs * (stall.longestNs / stall.shortestNs) ** prng.next());
     return this.calls % sliceCalls === 0 ? this.preempt(thread, 0) : attempt(this.perform, thread);
+  }
+
+  private stallsOf(thread: Thread): Stalls | undefined {
+    if (this.switching === 'often') return outputOf(thread) === undefined ? holds : holdsAtOutput;
+    return this.switching === 'usual' && this.kernel.machine.preempts ? usualStalls : undefined;
   }
 
   private preempt(thread: Thread, delayNs: number): Wait {

@@ -4,12 +4,15 @@ from __future__ import annotations
 import _thread
 import functools
 import threading
-from typing import Any
+from typing import Any, Callable
 
 from . import kernel
 from .arguments import check_lock_call, seconds_of
 from .patching import replace, replace_existing, when_imported
 from .refusals import guard
+
+# Called whenever a lock has become free. It must not wait.
+on_release: Callable[[], None] | None = None
 
 
 class _Ticket:
@@ -42,6 +45,8 @@ class Permits:
                 self._queue.remove(ticket)
 
     def _give(self) -> None:
+        if on_release is not None:
+            on_release()
         if self._queue:
             ticket = self._queue.pop(0)
             ticket.is_served = True

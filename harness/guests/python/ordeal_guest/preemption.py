@@ -1,4 +1,4 @@
-"""Switches threads inside the program's own code: while one spins, and in some seeds at random places.
+"""Switches threads inside the program's own code: while one spins, and at times at random places.
 
 There is a place before each statement, and expressions.py adds those inside one.
 The program's syntax tree gets calls into this module. A trace function would cost three times as much.
@@ -14,7 +14,7 @@ import types
 import weakref
 from time import thread_time as _real_thread_time
 
-from . import breakpoints, expressions, host, kernel, log_lines, refusals, sites, statements
+from . import breakpoints, expressions, host, kernel, locks, log_lines, patching, refusals, sites, statements
 
 # Each life picks one mean number of statements between two pre-emptions, for short or for long handlers.
 STATEMENTS_PER_PREEMPTION = 2, 5, 15
@@ -25,6 +25,13 @@ PLACES_PER_STATEMENT = 1.5
 LOST_SECONDS_MAX = 0.015
 # Between two waits of a thread. Without a limit, a long computation would take seconds.
 PREEMPTIONS_MAX = 3
+
+# While the run holds threads: the share of the places at which one is held, and the bounds of a log-uniform
+# length in seconds. It is long enough for another request to be handled meanwhile.
+HOLDS = 0.05, 0.0003, 0.02
+# The same just after the program has released a lock, and where it prints. CPython is likely to switch there.
+LIKELY_HOLDS = 0.6, 0.002, 0.02
+HOLDS_MAX = 6
 
 LAPS_PER_CHECK = 100
 # A loop is waiting if its variables stay the same for this many laps. Honest loops are mostly shorter.
@@ -50,6 +57,8 @@ class _Stretch:
     def __init__(self) -> None:
         self.turn = kernel.current.turn
         self.preemptions = 0
+        # Whether it has released a lock since the last place.
+        self.has_released = False
         self.laps = 0
         self.idle_laps = 0
         self.variables: list[object] = []
@@ -64,20 +73,33 @@ _laps_left = LAPS_PER_CHECK
 _loop_cpu_seconds_max: float | None = None
 # The CPU time of the loops that are in a nap.
 _napping_cpu_seconds = 0.0
-_is_observed = False
+_may_switch = True
+# As `Switching` in ../../machine.ts.
+_switching = "usual"
 splits_statements = False
 
 
 def install() -> None:
     """In the fork server, before any library is imported."""
     vars(builtins).update({_LAP: _lap, _TICK: _tick, _LOG_TICK: _log_tick, _IS_ON: False})
-    host.handlers["observed"] = _on_observed
+    host.handlers["switching"] = _set_switching
 
 
-def _on_observed(is_observed: bool) -> None:
-    """The simulator starts or ends a request for the node's state."""
-    global _is_observed
-    _is_observed = is_observed
+def _set_switching(switching: str) -> None:
+    global _switching
+    _switching = switching
+    vars(builtins)[_IS_ON] = _may_switch and (splits_statements or switching == "often")
+    locks.on_release = _note_release if switching == "often" else None
+
+
+def _note_release() -> None:
+    """Only the program's own locks count. One inside `logging` would let an added log line change the run."""
+    frame: types.FrameType | None = sys._getframe(1)
+    while frame is not None and frame.f_globals.get("__name__") in (locks.__name__, "threading"):
+        frame = frame.f_back
+    stretch = _stretch()
+    if stretch is not None and frame is not None and patching.is_own_file(frame.f_code.co_filename):
+        stretch.has_released = True
 
 
 def start(preempts: bool, loop_cpu_seconds_max: float | None) -> None:
@@ -85,8 +107,8 @@ def start(preempts: bool, loop_cpu_seconds_max: float | None) -> None:
     global _laps_left, _loop_cpu_seconds_max, _places_mean, splits_statements
     _loop_cpu_seconds_max = loop_cpu_seconds_max
     _laps_left = LAPS_PER_CHECK
-    vars(builtins)[_IS_ON] = preempts
     splits_statements = preempts
+    _set_switching(_switching)
     if preempts:
         _places_mean = kernel.dice.choice(STATEMENTS_PER_PREEMPTION) * PLACES_PER_STATEMENT
         expressions.start(_inner_tick)
@@ -95,7 +117,8 @@ def start(preempts: bool, loop_cpu_seconds_max: float | None) -> None:
 
 def stop() -> None:
     """For the rest of this life, threads are switched only where they wait."""
-    vars(builtins)[_IS_ON] = False
+    global _may_switch
+    _may_switch = vars(builtins)[_IS_ON] = False
 
 
 def preempts() -> bool:
@@ -157,10 +180,12 @@ def _refuel() -> None:
     _places_left = int(kernel.dice.random() * 2 * _places_mean)
 
 
-def _tick() -> None:
+def _tick(is_printing: bool = False) -> None:
     global _places_left
-    if _is_observed or kernel.is_frozen:
+    if _switching == "never" or kernel.is_frozen:
         return
+    if _switching == "often":
+        return _hold(is_printing)
     _places_left -= 1
     if _places_left >= 0:
         return
@@ -168,9 +193,23 @@ def _tick() -> None:
     stretch = _stretch()
     if stretch is None or stretch.preemptions >= PREEMPTIONS_MAX or threading.active_count() == 1:
         return
+    _interrupt(stretch, kernel.dice.random() * LOST_SECONDS_MAX)
+
+
+def _hold(is_printing: bool) -> None:
+    stretch = _stretch()
+    if stretch is None or stretch.preemptions >= HOLDS_MAX or threading.active_count() == 1:
+        return
+    share, shortest, longest = LIKELY_HOLDS if is_printing or stretch.has_released else HOLDS
+    stretch.has_released = False
+    if kernel.dice.random() < share:
+        _interrupt(stretch, shortest * (longest / shortest) ** kernel.dice.random())
+
+
+def _interrupt(stretch: _Stretch, seconds: float) -> None:
     stretch.preemptions += 1
     with sites.interruption():
-        kernel.preempt(kernel.dice.random() * LOST_SECONDS_MAX)
+        kernel.preempt(seconds)
     stretch.turn = kernel.current.turn
 
 
@@ -181,7 +220,7 @@ def _inner_tick() -> None:
 
 def _log_tick() -> None:
     if not log_lines.is_next_free():
-        _tick()
+        _tick(is_printing=True)
 
 
 def _lap() -> None:

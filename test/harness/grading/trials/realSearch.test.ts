@@ -1,4 +1,4 @@
-/** What a grading makes of the real run that follows the search of a compiled program, and of those that take a search's place. */
+/** What a grading makes of the real run that follows the search of a program with threads, and of those that take a search's place. */
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,8 +36,9 @@ async function statusesOf(
 }
 
 describe('the real run of a search', () => {
-  it('costs a compiled program the item that a counterexample contradicts', async () => {
-    assert.deepEqual(await statusesOf(compiled, counterexample), ['passed', 'failed']);
+  it('costs a compiled or Python program the item that a counterexample contradicts', async () => {
+    for (const fields of [compiled, { run: ['python3', 'node.py', '{port}', '{peers}'] }])
+      assert.deepEqual(await statusesOf(fields, counterexample), ['passed', 'failed']);
   });
 
   it('costs nothing if it ends in any other way', async () => {

@@ -63,7 +63,7 @@ export function missingPython(...modules: readonly string[]): readonly string[] 
 export async function simulated(
   program: Program,
   seeds: readonly number[] = [1],
-  { hasFreeOutput = false } = {},
+  { hasFreeOutput = false, holdsThreads = false } = {},
 ): Promise<Outcome[]> {
   const { folder, command, stdin = '', env = {} } = program;
   const simulator = new ProgramSimulator({
@@ -77,7 +77,7 @@ export async function simulated(
     for (const seed of seeds) {
       const trace = new Trace();
       const personality = { ...quietPersonality, preempts: seed % 3 === 0, hasFreeOutput };
-      const setup = { run: { on: () => [] }, personality, limitMs: 1000, trace };
+      const setup = { run: { on: () => [], holdsThreads }, personality, limitMs: 1000, trace };
       const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
       const {
         failure,
