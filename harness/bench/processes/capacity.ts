@@ -9,6 +9,7 @@ import { createPrng } from '../../base/prng.ts';
 import { transportOf } from '../../contract/transport.ts';
 import type { Action } from '../../contract/action.ts';
 import type { Capacity } from '../../contract/bench.ts';
+import { testsReferenceModel } from '../../contract/config.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { usualTimeoutMs, type LoadPlan } from '../load/loadPlan.ts';
@@ -109,10 +110,10 @@ function withSteps<T>(
   settings: CapacitySettings,
   use: (run: Step) => Promise<T>,
 ): Promise<T> {
-  const isHttp = !hasOwnClient(system) && transportOf(system.config.options) === 'http';
+  const suitsAutocannon = testsReferenceModel(system.config) && transportOf(system.config.options) === 'http';
   const { warmUpMs, stepMs } = timingIn(settings);
   return withCluster(system, settings, settings.seed, async (fresh) => {
-    const run = isHttp
+    const run = suitsAutocannon
       ? await withAutocannon(system, fresh, settings)
       : withOwnClients(system, fresh, settings);
     if (!warmedUp.has(fresh)) await run(warmUpClients, warmUpMs, stepMs);
@@ -160,7 +161,10 @@ async function withAutocannon(
   };
 }
 
-/** For other protocols: autocannon supports only HTTP/1.1. */
+/**
+ * Autocannon supports only HTTP/1.1, and counts rightly only while connections stay open, which only the reference models promise.
+ * After a reconnection it times each response from an earlier request, and it never finishes a body that ends with its connection.
+ */
 function withOwnClients(
   system: BenchSystem,
   { running }: FreshCluster,
