@@ -23,6 +23,7 @@ import { withoutSkewedFailure } from './assumptions.ts';
 import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
 import { areNegligible, unexplainedFailure, withDisturbances } from './disturbed.ts';
 import { injectedFaults } from './evidence/faults.ts';
+import { proxiedPortsCode } from './evidence/proxiedPorts.ts';
 import { withFailure, withoutRestartWarnings, withWarnings } from './internalFailure.ts';
 import { withMaelstromRules } from './maelstrom/rules.ts';
 import { withLoadWarning } from './traffic.ts';
@@ -79,7 +80,7 @@ function judgeRecord(plan: JudgedPlan, given: Recorded, effort: JudgeEffort): Ju
  */
 function withoutDoubtOfPass(results: Results): Results {
   const needless = results.valid === false ? ['progress-not-demanded', 'fault-never-injected'] : doubtCodes;
-  return results.valid === true ? results : withCoded(withoutWarnings(results, needless));
+  return withCoded(withoutWarnings(results, [...needless, proxiedPortsCode]));
 }
 
 /** Adds what the history does not show. */

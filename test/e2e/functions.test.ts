@@ -101,6 +101,11 @@ describe('a test function', function () {
     assertSays(await run(1, 'sim', 'wrong.mjs:alone', echo), "but got ''");
   });
 
+  it('gives no verdict if addresses differ only because there are no namespaces', async () => {
+    const output = await run(2, 'jepsen', 'right.ts:view', echo, '--network', 'links');
+    assert.match(output, /without network namespaces/);
+  });
+
   it('tests a simulated reference model', () => run(0, 'sim', 'right.ts:raftFailsOver', '--model', 'raft'));
 
   for (const name of ['loops', 'exits'])
@@ -112,9 +117,9 @@ describe('a test function', function () {
     assertSays(await run(2, 'jepsen', 'wrong.mjs:exits', echo, '--nodes', '1'), placeOf('exits'));
   });
 
-  it('starts a node that has exited, and warns without namespaces', async () => {
+  it('starts a node that has exited, and passes without namespaces', async () => {
     const output = await run(0, 'jepsen', 'right.ts:startsAfterExit', echo, '--network', 'links');
-    assertSays(output, 'without network namespaces');
+    assert.doesNotMatch(output, /without network namespaces/);
   });
 
   it('says why a node did not start again', async () => {

@@ -19,6 +19,7 @@ import { withAdvice } from './advice.ts';
 import { injectedFaults, witnessesOfFault } from './faults.ts';
 import { unmet } from './ledger.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
+import { doubtingAddresses } from './proxiedPorts.ts';
 import { expectedRejections } from './rejections.ts';
 import type { RunFacts, Scene } from './scene.ts';
 import { stats, statsExcusing } from './successes.ts';
@@ -45,7 +46,12 @@ export function requiringEvidence(
   const found = gapsIn(scene, needed).length === 0 ? [] : gapsIn(scene, [...needed, 'restart']);
   const gaps = run === undefined ? found : withAdvice(found, run);
   if (run?.workload?.isTestFunction)
-    return { ...plan, always: doubtedAfterBypass(plan.always, scene), gaps, ledger };
+    return {
+      ...plan,
+      always: doubtingAddresses(doubtedAfterBypass(plan.always, scene), scene),
+      gaps,
+      ledger,
+    };
   // If nothing at all succeeded, every checker says so itself.
   if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps, ledger };
   const unfinished = run?.interrupted === true ? message('run-interrupted') : run?.abandoned;

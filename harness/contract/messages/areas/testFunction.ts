@@ -177,9 +177,9 @@ const usage = {
   }),
   'function.without-namespaces': entry({
     en: () =>
-      "without network namespaces, each node knows its peers by other ports than the test does, so a test that compares or passes on nodes' addresses can fail a correct program. Run it with sim, or with --network netns",
+      'without network namespaces, each node knows its peers by other ports than the test does, and this test failed after it had used addresses or ports. Run it with sim, or with --network netns',
     es: () =>
-      'sin espacios de nombres de red, cada nodo conoce a los demás por otros puertos que la prueba, así que una prueba que compare o transmita direcciones de nodos puede hacer fallar un programa correcto. Ejecútala con sim, o con --network netns',
+      'sin espacios de nombres de red, cada nodo conoce a los demás por otros puertos que la prueba, y esta prueba falló después de usar direcciones o puertos. Ejecútala con sim, o con --network netns',
   }),
   'function.other-command': entry({
     en: () => 'variables that change which program a node runs',
