@@ -57,9 +57,9 @@ export class RaceEpisode extends Episode {
       : [];
     const burst: Send[] = keys.map((key) => outweighing(clients.update(key)));
     yield { faults: [...slow, ...held] };
+    if (!clients.hasLeader) yield* this.updatesAtPeers(keys);
     // A leader's news are the confirmations of its first update.
-    if (clients.hasLeader) yield* [burst.shift()!, { wait: delayMs + settlingMs }];
-    else yield* this.updatesAtPeers(keys);
+    else if (burst.length > 1) yield* [burst.shift()!, { wait: delayMs + settlingMs }];
     yield { faults: [...slow, ...held], holdsThreads: true };
     const newsAt = prng.int(0, Math.min(3, burst.length));
     for (const [at, update] of burst.entries()) {

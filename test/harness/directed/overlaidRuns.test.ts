@@ -152,6 +152,14 @@ describe('an episode whose delays join each other', () => {
 describe('an episode of races', () => {
   const faults: readonly SearchFault[] = ['partition', 'one-way', 'slow'];
 
+  it("lets a leader's confirmations in even if no requests may overlap", () => {
+    const statement = { ...common, overlap: 1, data: 'log', faults } as const;
+    const episode = [...new RaceEpisode('k', statement, layout, createPrng(1)).actions()];
+    const release = changesIn(episode)[2]!;
+    assert.deepEqual([release.holdsThreads, release.faults.map(({ start }) => start)], [true, ['slow']]);
+    assert.equal(episode[episode.indexOf(release) + 1], requestsIn(episode)[0]);
+  });
+
   for (const [data, proxy] of [
     ['causal', undefined],
     ['register', undefined],
