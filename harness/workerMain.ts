@@ -33,6 +33,10 @@ async function serve(request: RunRequest): Promise<WorkerResult> {
     await (await import('./campaign/acceptance.ts')).requireAccepted(trial.accepts);
     return 'accepted';
   }
+  if (trial !== undefined && 'bench' in trial) {
+    await (await import('./bench/index.ts')).serveBenchPhase(trial.bench, stop.signal);
+    return 'measured';
+  }
   if (trial !== undefined && 'start' in trial)
     return (await import('./init/index.ts')).watch(trial, stop.signal);
   const settings = { ...given, network: networkFor(given) };

@@ -113,6 +113,7 @@ function cellsOfSubject({
   capacity,
   staleness,
   failures,
+  lostWrites,
   verdict,
   overhead,
   timing,
@@ -152,6 +153,7 @@ function cellsOfSubject({
     ['keeps its claim', validityLabels[`${verdict.valid}`]],
     ['linearizable', validityLabels[`${verdict.linearizable}`]],
     ...(capacity?.repetitions?.length ? cellsOfRepetitions(capacity) : []),
+    ...(lostWrites ? cellsOfLostWrites(lostWrites) : []),
   ];
 }
 
@@ -160,6 +162,18 @@ function cellsOfRepetitions({ repetitions = [], isLimitedByCores }: Capacity): [
     ['closed loop: lowest per second', Math.min(...repetitions)],
     ['closed loop: highest per second', Math.max(...repetitions)],
     ['closed loop: limited by cores', isLimitedByCores ? 'yes' : 'no'],
+  ];
+}
+
+function cellsOfLostWrites({
+  lost,
+  acknowledged,
+  outageMs,
+}: NonNullable<Measured['lostWrites']>): [string, Cell][] {
+  return [
+    ['leader-cut: writes acknowledged', acknowledged],
+    ['leader-cut: writes lost', lost],
+    ['leader-cut: outage ms', outageMs],
   ];
 }
 

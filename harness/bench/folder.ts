@@ -27,7 +27,7 @@ const latestName = 'latest-bench';
 export class BenchFolder {
   readonly path: string;
   readonly config: BenchConfig;
-  private readonly results: Map<string, unknown>;
+  readonly results: Map<string, unknown>;
 
   private constructor(path: string, config: BenchConfig, results: Map<string, unknown>) {
     this.path = path;

@@ -4,6 +4,7 @@ export { resumeCommand } from './config.ts';
 export type { Uncompared } from './plan/regressions.ts';
 export { defaultNetwork, keyChoices, mixes, programNetwork } from './plan/setup.ts';
 export { waitForLeader } from './processes/freshCluster.ts';
+export { serveBenchPhase } from './processes/inNamespaces.ts';
 export { benchJson } from './results.ts';
 export {
   benchLimits,

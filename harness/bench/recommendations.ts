@@ -8,6 +8,7 @@ import { caveatsOf } from '../../reports/bench/decision/caveats.ts';
 import { decisionOf } from '../../reports/bench/decision/data.ts';
 import type { Profile } from '../decision/profile.ts';
 import { viewOf, type BenchView } from '../../reports/bench/view.ts';
+import { answerWords } from '../../reports/bench/words/answer.ts';
 import type { BenchResults, Recommendation } from '../contract/bench.ts';
 
 /** Without `--guarantee`, a second answer accepts stale reads. Only the JSON has it. */
@@ -18,7 +19,12 @@ export function withAnswers(results: Omit<BenchResults, 'answers'>): BenchResult
   const question = isLinearizable ? 'linearizable' : 'guarantee';
   const sizes = viewsBySize(view);
   const questions = guarantee === undefined ? ([question, 'fresh'] as const) : ([question] as const);
-  const overall = questions.map((one) => recommendationFor(one, bestSize(one, sizes)));
+  const overall = questions.map((one): Recommendation =>
+    // A size that was left out may be the best for fresh reads.
+    one === 'fresh' && results.isGridPruned
+      ? { question: one, subject: null, sentence: answerWords.en.notForFreshness, details: [] }
+      : recommendationFor(one, bestSize(one, sizes)),
+  );
   const bySize = sizes.flatMap((one) =>
     one.size ? [{ ...recommendationFor(question, one), size: one.size.count }] : [],
   );

@@ -16,7 +16,7 @@ import { withAnswers } from './recommendations.ts';
 import { comparisonsOf } from './statistics/comparisons.ts';
 import { asReference } from './system.ts';
 import { toleranceOf } from './tolerance.ts';
-import { checkProbes } from './verdicts.ts';
+import { checkLostWrites, checkProbes } from './verdicts.ts';
 import { estimateOf } from './deployment/formula.ts';
 import { protocols } from './deployment/protocols.ts';
 import { smallestClusterFor } from './deployment/smallestCluster.ts';
@@ -47,7 +47,9 @@ export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher:
   const comparisons = comparisonsOf(
     [...real]
       .filter(([, { isLatencyOnly }]) => !isLatencyOnly)
-      .flatMap(([name, { loads }]) => loads.slice(0, 1).map(({ runs }) => ({ name, runs }))),
+      .flatMap(([name, { loads, keptCluster }]) =>
+        loads.slice(0, 1).map(({ runs }) => ({ name, runs, keptCluster })),
+      ),
   );
   const results: BenchResults = {
     version: 1,
@@ -84,7 +86,8 @@ function subjectResults(
     const [sim, real] = [measurements.sim, measurements.real].map((byName) => {
       const measured = byName.get(subject.name);
       if (measured === undefined) return undefined;
-      const { repro, ...verdict } = checkProbes(measured, guarantees).verdict;
+      const counted = checkLostWrites(measured, guarantees, config.faults);
+      const { repro, ...verdict } = checkProbes(counted, guarantees).verdict;
       return {
         ...measured,
         verdict: { ...verdict, ...(repro !== undefined && { repro: spellFor(launcher, repro) }) },

@@ -12,8 +12,8 @@ import { reproCommand, resumedConfig, type BenchConfig } from './config.ts';
 import { BenchFolder } from './folder.ts';
 import { measure, secondsToMeasure } from './measure.ts';
 import { baselineFor, readBaseline } from './plan/baselineFile.ts';
+import { withComparison, withProgramNetwork } from './plan/defaults.ts';
 import { planBench, type BenchPlan } from './plan/plan.ts';
-import { withProgramNetwork } from './plan/setup.ts';
 import { loadTarget } from './plan/targets.ts';
 import { parseThresholds } from './plan/threshold.ts';
 import { resultsOf, writeResults, type Measurements } from './results.ts';
@@ -94,11 +94,12 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const { set = [], sweep = [], seed = randomInt(1_000_000) } = given;
   const earlier = baselinePath === undefined ? undefined : readBaseline(baselinePath);
   const asked: BenchConfig = { ...given, set, sweep, seed };
-  const config = resumed
+  const placed = resumed
     ? resumedConfig(resumed.config, given, resumed.path)
-    : withProgramNetwork(earlier?.comparable(asked) ?? asked, earlier);
-  if (config.sim !== true) requirePosix('a benchmark without --sim');
-  const loaded = await loadTarget(config);
+    : await withProgramNetwork(earlier?.comparable(asked) ?? asked, earlier);
+  if (placed.sim !== true) requirePosix('a benchmark without --sim');
+  const loaded = await loadTarget(placed);
+  const config = resumed ? placed : withComparison(placed, loaded, earlier);
   const plan = planBench(config, loaded);
   const baseline = baselinePath === undefined ? null : baselineFor(plan, baselinePath, earlier);
   const folder = resumed ?? BenchFolder.create(folderLabel(plan), config, out);

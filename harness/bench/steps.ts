@@ -1,6 +1,5 @@
 /** The steps of a benchmark. Each is reported when it starts and journaled when it ends; a journaled step is not repeated. */
 import { withCoded, type Phrase } from '../contract/messages/index.ts';
-import type { BenchFolder } from './folder.ts';
 import { secondsOf, type Step } from './plan/duration.ts';
 import { longEffort, type Effort } from './plan/effort.ts';
 
@@ -10,18 +9,24 @@ export type StepProgress =
   /** `estimatedSeconds` is the step's part of the estimate for the whole benchmark. */
   | { readonly type: 'step-finished'; readonly estimatedSeconds: number };
 
+interface Journal {
+  /** By step. */
+  readonly results: ReadonlyMap<string, unknown>;
+  store(step: Step, result: unknown): void;
+}
+
 const lateFactor = 1.1;
 /** Allows for the step in progress. */
 const graceSeconds = 15;
 
 export class BenchSteps {
-  private readonly journal: Pick<BenchFolder, 'stored' | 'store'>;
+  private readonly journal: Journal;
   private readonly onProgress: (progress: StepProgress) => void;
   private readonly effort: Effort;
   private readonly startedMs = performance.now();
   private finishedSeconds = 0;
 
-  constructor(journal: BenchSteps['journal'], onProgress: BenchSteps['onProgress'], effort = longEffort) {
+  constructor(journal: Journal, onProgress: BenchSteps['onProgress'], effort = longEffort) {
     this.effort = effort;
     this.journal = journal;
     this.onProgress = onProgress;
@@ -30,6 +35,16 @@ export class BenchSteps {
   /** Whether the benchmark is well behind its estimate, which leaves no time to repeat disturbed runs. */
   get isBehindSchedule(): boolean {
     return (performance.now() - this.startedMs) / 1000 > lateFactor * (this.finishedSeconds + graceSeconds);
+  }
+
+  /** The results of all steps so far. */
+  get finished(): Readonly<Record<string, unknown>> {
+    return Object.fromEntries(this.journal.results);
+  }
+
+  /** Passes on the progress of a step that runs in another process. */
+  report(progress: StepProgress): void {
+    this.onProgress(progress);
   }
 
   start(description: Phrase): void {
@@ -47,7 +62,7 @@ export class BenchSteps {
   }
 
   stored<T>(step: Step): T | undefined {
-    return this.journal.stored<T>(step);
+    return this.journal.results.get(step) as T | undefined;
   }
 
   /** Returns the journaled result of a step, or measures it. */

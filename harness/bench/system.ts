@@ -21,6 +21,13 @@ export function asReference(system: BenchSystem): ReferenceSystem {
   return system as ReferenceSystem;
 }
 
+/** The network of a `--system` whose nodes connect directly: namespaces are missing, or Ordeal did not start them. */
+export const loopback: NetworkLatency = { name: 'loopback', places: ['this machine'], between: {} };
+
+export function isOnLoopback({ network }: { readonly network: NetworkLatency }): boolean {
+  return network.name === loopback.name;
+}
+
 /** Whether requests go through code, such as a database driver or an adapter, and not through Ordeal's HTTP or gRPC client. */
 export function hasOwnClient({ profile }: Pick<BenchSystem, 'profile'>): boolean {
   return profile.name === 'operations' || profile.name === 'adapter';

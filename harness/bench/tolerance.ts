@@ -14,6 +14,9 @@ export interface Deployment {
   readonly network: NetworkLatency;
 }
 
+/** Followers wait for between one and two timeouts. */
+const timeoutsPerFailover = 2;
+
 /** Undefined if the figures would not be exact, or if an operation fails even with all nodes up. */
 export function toleranceOf({ model, config, network }: Deployment): Tolerance | undefined {
   const { nodes, all, entrances, isProxied } = rosterOf(model, config.options, config.nodes);
@@ -29,9 +32,17 @@ export function toleranceOf({ model, config, network }: Deployment): Tolerance |
     const lost = all.filter((node) => placeOf(network, node) === region);
     return { region, ...afterLosing(lost, all, placements) };
   });
+  const timeoutMs = model.failoverTimeoutMs?.(config.options) ?? null;
+  const survival = (kind: 'read' | 'write'): Survival => {
+    const worst = worstOf(placements.map((placement) => survivalOf(placement[kind], all.length)));
+    // What succeeds at any single node needs no leader.
+    const needsLeader = kind === 'write' || worst.failures < nodes.length - 1;
+    const failsOver = timeoutMs !== null && needsLeader && worst.failures > 0;
+    return { ...worst, ...(failsOver && { failoverMs: timeoutsPerFailover * timeoutMs }) };
+  };
   return {
-    read: worstOf(placements.map(({ read }) => survivalOf(read, all.length))),
-    write: worstOf(placements.map(({ write }) => survivalOf(write, all.length))),
+    read: survival('read'),
+    write: survival('write'),
     lostDisks: Math.min(...placements.map(spareCopies)),
     ...(first.copies === null && { crashLosesWrites: true }),
     ...(regionsOf(network).length > 0 && { regions, lostRegions: regionsSurvived(network, all, placements) }),

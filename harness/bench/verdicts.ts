@@ -5,6 +5,8 @@ import type { Guarantee } from '../contract/guarantee.ts';
 import type { BenchVerdict, Measured } from '../contract/bench.ts';
 import type { SystemDescription } from '../contract/systemDescription.ts';
 import type { Validity } from '../contract/verdict.ts';
+import { faultNamed } from '../faults/index.ts';
+import { faultsSurvived } from '../faults/survival.ts';
 import { implies } from '../verdict/levels.ts';
 import { message, withCoded } from '../contract/messages/index.ts';
 
@@ -68,4 +70,43 @@ export function checkProbes(measured: Measured, claimed: readonly Guarantee[]): 
   // The reason why a claim is broken or in doubt matters more.
   const verdict = { ...measured.verdict, linearizable: false };
   return { ...measured, verdict: valid === true ? withCoded({ ...verdict, why }) : verdict };
+}
+
+/**
+ * The fault without which runs say nothing about a system's guarantee: a partition, or for a single node a crash. Undefined if one
+ * of its kind is among `effective`, or if the system does not claim to survive it.
+ */
+export function missingFault(
+  description: SystemDescription,
+  effective: readonly string[],
+): string | undefined {
+  const needed = description.roster.nodes.length > 1 ? 'partition' : 'kill';
+  const isOfItsKind = (fault: string): boolean => faultNamed(fault)?.kind === faultNamed(needed)?.kind;
+  return faultsSurvived(description).some(isOfItsKind) && !effective.some(isOfItsKind) ? needed : undefined;
+}
+
+export function notTested(fault: string, runs: number): LevelVerdict {
+  return withCoded({ valid: 'unknown', runs, why: message('bench-fault-not-tested', { fault }) });
+}
+
+/**
+ * A claim to keep acknowledged writes holds only if a count found none lost. A loss violates it if `faults`, those that the
+ * system is tested with, include partitions.
+ */
+export function checkLostWrites(
+  measured: Measured,
+  claimed: readonly Guarantee[],
+  faults: readonly string[],
+): Measured {
+  const { lostWrites, verdict } = measured;
+  const isClaimed = claimed.some((level) => implies(level, 'no-lost-writes'));
+  if (!isClaimed || lostWrites === undefined || lostWrites.lost === 0 || verdict.valid === false)
+    return measured;
+  const { lost, acknowledged } = lostWrites;
+  if (lost === null && verdict.valid !== true) return measured;
+  const why =
+    lost === null ? message('bench-loss-not-tested') : message('bench-lost-writes', { lost, acknowledged });
+  const valid = lost !== null && faults.includes('partition') ? false : 'unknown';
+  const linearizable = lost === null && verdict.linearizable !== false ? 'unknown' : false;
+  return { ...measured, verdict: withCoded({ valid, linearizable, runs: verdict.runs, why }) };
 }

@@ -88,10 +88,14 @@ export const meaningsEs: Readonly<Record<Registry, Readonly<Record<string, strin
     etcd: 'etcd: un almacén de clave y valor sobre Raft, con transacciones y locks basados en concesiones',
     'etcd reads': 'modo de lectura; las de tipo serializable usan el estado local y pueden ser obsoletas',
     'etcd ttl': 'duración de la concesión de un lock, en segundos',
-    postgresql: 'PostgreSQL: un servidor, o un primario con otro de reserva y relevo automático',
+    postgresql: 'PostgreSQL: un servidor, o un primario con otros de reserva y relevo automático',
     'postgresql isolation': 'nivel de aislamiento de todas las transacciones',
     'postgresql standby': 'añade un servidor de reserva; si es síncrono, las confirmaciones lo esperan',
-    'postgresql synchronousCommit': 'las confirmaciones esperan a estar en el disco (synchronous_commit)',
+    'postgresql standbys': 'número de servidores de reserva',
+    'postgresql any':
+      'a cuántos servidores de reserva espera cada confirmación (ANY en synchronous_standby_names)',
+    'postgresql synchronousCommit': 'a qué espera una confirmación (synchronous_commit)',
+    'postgresql reads': 'qué nodos atienden las lecturas de una clave; los de reserva pueden ir atrasados',
     mariadb: 'MariaDB: un servidor con InnoDB',
     'mariadb isolation': 'nivel de aislamiento de todas las transacciones',
     'mariadb snapshotIsolation':

@@ -139,6 +139,8 @@ export interface Survival {
   readonly failures: number;
   /** At index k: how many of the sets of k nodes stop it by being down. Has one entry more than there are nodes. */
   readonly stoppingSets: readonly number[];
+  /** How long it waits when the leader fails. Absent if no leader is replaced. */
+  readonly failoverMs?: number;
 }
 
 /** The measurements of a subject in one mode. */
@@ -149,6 +151,13 @@ export interface Measured {
   /** Null if staleness was not requested, or cannot be measured with reads and writes of one key. */
   readonly staleness: Staleness | null;
   readonly failures: readonly FailureResults[];
+  /** Absent if they cannot be counted: the subject has one node, no plain writes, or a leader that clients do not reach. */
+  readonly lostWrites?: LostWrites;
+  /**
+   * On real processes: its runs shared one cluster, as did those of the subjects with the same number. Nothing shows how much
+   * clusters vary between starts, so it is compared and ranked only with those.
+   */
+  readonly keptCluster?: number;
   readonly verdict: BenchVerdict;
   /**
    * On real processes: it completes a grid of r and w, and has only `loads`. No run with faults checked its claim, so `verdict` is
@@ -365,6 +374,18 @@ export interface SteadyState extends Shares {
   readonly watchedMs: number;
   /** During a partition: the shares that succeeded for the clients on the minority side. */
   readonly cutOff?: Shares;
+}
+
+/** The leader is cut off until it is replaced: alone, and with as many followers as leave the others a majority. */
+export interface LostWrites {
+  /**
+   * Acknowledged writes that no node had after the partitions. Null if that was not tested: the links could not be cut, a leader
+   * that went on acknowledging was never replaced, or the nodes did not agree afterwards.
+   */
+  readonly lost: number | null;
+  readonly acknowledged: number;
+  /** The longest time until the other nodes acknowledged a write to one of the leader's keys. Null if they never did. */
+  readonly outageMs: number | null;
 }
 
 export interface BenchVerdict extends Coded {

@@ -1,7 +1,7 @@
 /** Determines what a benchmarked subject guarantees. Shared by the recommendations and the report's controls. */
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { SubjectResults } from '../contract/bench.ts';
-import { isBroken, measurementsOf, wasLinearizable } from './findings.ts';
+import { isBroken, measurementsOf, mostLostWrites, wasLinearizable } from './findings.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { implies } from '../verdict/levels.ts';
 
@@ -21,6 +21,7 @@ export function impliedBy(claimed: readonly Guarantee[]): readonly Guarantee[] {
 /** Whether the subject claims a level, and its claim held under faults. */
 export function keeps(results: SubjectResults, level: Guarantee): Validity {
   if (isBroken(results) || !claims(results, level)) return false;
+  if (implies(level, 'no-lost-writes') && mostLostWrites(results)?.lost) return false;
   return measurementsOf(results).some(({ verdict }) => verdict.valid === true) || 'unknown';
 }
 

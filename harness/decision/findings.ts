@@ -5,6 +5,7 @@
 import type {
   FailureResults,
   LoadResults,
+  LostWrites,
   Measured,
   BenchSubject,
   SubjectResults,
@@ -25,6 +26,12 @@ export function measurementsOf({ sim, real }: SubjectResults): readonly Measured
 /** Whether the subject violated its claim in either mode, which makes its other metrics meaningless. */
 export function isBroken(results: SubjectResults): boolean {
   return measurementsOf(results).some(({ verdict }) => verdict.valid === false);
+}
+
+/** The count with the most lost writes in either mode; one that was not tested only if there is no other. */
+export function mostLostWrites(results: SubjectResults): LostWrites | undefined {
+  const counts = measurementsOf(results).flatMap(({ lostWrites }) => lostWrites ?? []);
+  return counts.sort((a, b) => (b.lost ?? -1) - (a.lost ?? -1))[0];
 }
 
 /** False if either mode found a violation, otherwise true if either mode reached a verdict. */

@@ -1,8 +1,8 @@
 /** What a decision needs to know about a subject. It is plain data, because the page carries it for its controls. */
-import type { BenchSubject, Measured, SubjectResults, Tolerance } from '../contract/bench.ts';
+import type { BenchSubject, LostWrites, Measured, SubjectResults, Tolerance } from '../contract/bench.ts';
 import { toleratedFailures } from './availability.ts';
 import { claims, isFresh, isLinearizable, keeps } from './choice.ts';
-import { failuresSurvived, measuredMeanMs, worstNodeDown } from './findings.ts';
+import { failuresSurvived, measuredMeanMs, mostLostWrites, worstNodeDown } from './findings.ts';
 import { stalenesses, type Staleness } from './staleness.ts';
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 
@@ -28,6 +28,10 @@ export interface Profile {
   readonly freshAtOnce?: number | undefined;
   /** How long one failure interrupts it, at worst. */
   readonly interruptionMs: number;
+  /** Absent if they cannot be counted. */
+  readonly lostWrites?: LostWrites | undefined;
+  /** The names of the subjects whose latency a test could not tell from its own. */
+  readonly indistinguishable?: readonly string[];
   /** How many nodes can be down while reads and writes succeed. */
   readonly failures: number;
   /** `failures` is 0 only because it could be neither computed nor measured. */
@@ -66,6 +70,7 @@ export function profileOf(name: string, results: SubjectResults, measured: Measu
     hasWallClocks: results.subject.options['timestamps'] === 'wall',
     freshAtOnce: measured.staleness?.fresh.find(({ afterMs }) => afterMs === 0)?.fresh,
     interruptionMs: down ? down.steady.afterMs : 0,
+    lostWrites: mostLostWrites(results),
     ...survivalOf(results, measured),
   };
 }

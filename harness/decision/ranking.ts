@@ -110,7 +110,9 @@ export function nextFaster(
   requirements: Requirements,
   best: PricedProfile,
 ): PricedProfile | undefined {
-  const faster = byLatency(profiles, requirements).filter((one) => !isAboutAsFast(best, one));
+  const faster = byLatency(profiles, requirements).filter(
+    (one) => !isAboutAsFast(best, one) && !best.indistinguishable?.includes(one.name),
+  );
   return faster.findLast(
     (one, at) => !faster.slice(0, at).some((other) => offersAsMuch(other, one, requirements)),
   );

@@ -35,6 +35,12 @@ export function survivesAnyRegion({ tolerance }: Profile): boolean {
   return tolerance?.regions?.every(({ read, write, keepsWrites }) => read && write && keepsWrites) ?? false;
 }
 
+/** Whether a partition lost acknowledged writes; or whether that was not tested, and does not follow from the protocol. */
+export function mayLoseWrites({ lostWrites, tolerance }: Profile): boolean {
+  if (lostWrites === undefined) return false;
+  return lostWrites.lost === null ? tolerance === null : lostWrites.lost > 0;
+}
+
 export function regionsSurvived(profile: Profile): number {
   return profile.tolerance?.lostRegions ?? 0;
 }
@@ -68,8 +74,10 @@ export const needs: readonly Need[] = [
   {
     name: 'lostDisks',
     // The durability of a database or of a user's program cannot be computed, and a default must not rule it out for that.
-    score: ({ tolerance }, { lostDisks, failures }) =>
-      tolerance?.lostDisks ?? (lostDisks === 'as-failures' ? failures : 0),
+    score: (profile, { lostDisks, failures }) => {
+      if (mayLoseWrites(profile)) return 0;
+      return profile.tolerance?.lostDisks ?? (lostDisks === 'as-failures' ? failures : 0);
+    },
     scoreMin: ({ lostDisks, failures }) => (lostDisks === 'as-failures' ? failures : lostDisks),
   },
   {

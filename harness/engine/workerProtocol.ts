@@ -11,13 +11,17 @@ import { Refusal, type Refused } from './refusal.ts';
 /** The worker's file descriptor for reporting a hook that blocks it, which IPC could not deliver. */
 export const overdueDescriptor = 4;
 
-/** What a worker can do instead of a run: find out how a program is used, simulate a test, or fail if `sim` refuses some flags. */
+/**
+ * What a worker can do instead of a run: find out how a program is used, simulate a test, fail if `sim` refuses some flags, or
+ * measure a phase of a benchmark.
+ */
 export type OtherWork =
   | InitRequest
   | { readonly campaign: SimulateSettings }
-  | { readonly accepts: SimFlags };
+  | { readonly accepts: SimFlags }
+  | { readonly bench: object };
 
-export type WorkerResult = RunResult | InitResponse | SimulationResult | 'accepted';
+export type WorkerResult = RunResult | InitResponse | SimulationResult | 'accepted' | 'measured';
 
 export interface RunRequest {
   readonly kind: 'run';

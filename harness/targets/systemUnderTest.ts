@@ -78,6 +78,8 @@ export interface SystemUnderTest<Model extends System = System> {
   workloadFor?(requested: string | undefined, builtIn: () => Workload): Workload;
   /** The cluster size, if the options determine it. */
   requiredNodes?(options: OptionValues): number | undefined;
+  /** The values of options that a benchmark compares by default, in every combination. */
+  readonly compared?: ((nodes: number) => ComparedOptions) | undefined;
   validateSize?(nodes: number): void;
   validateFaults?(faults: readonly string[]): void;
   /** Overrides the claim of `model`, for claims that depend on the workload. */
@@ -107,6 +109,8 @@ export interface SystemUnderTest<Model extends System = System> {
     run: { readonly config: RunConfig; readonly interrupted: boolean },
   ): Results;
 }
+
+export type ComparedOptions = Readonly<Record<string, readonly (string | number)[]>>;
 
 export type TargetFields = Partial<Pick<RunConfig, 'bug' | 'submission' | 'system' | 'maelstrom'>>;
 

@@ -52,6 +52,8 @@ export interface ChartProps {
   readonly xName: string;
   readonly yName: string;
   readonly legend?: readonly LegendEntry[];
+  /** For a chart without axes or legend, whose rows need more or less room than a plot has. */
+  readonly addedHeight?: number;
   /** Drawn below the grid. */
   readonly background?: ComponentChildren;
   readonly children: ComponentChildren;
@@ -74,9 +76,9 @@ function placed(legend: readonly LegendEntry[]): readonly (LegendEntry & Record<
 
 export function Chart(props: ChartProps): JSX.Element {
   const words = useWords(controlWords);
-  const { id, title, source, description, legend = [], background, children } = props;
+  const { id, title, source, description, legend = [], addedHeight = 0, background, children } = props;
   const entries = placed(legend);
-  const height = (entries.at(-1)?.y ?? chartHeight - 12) + 12;
+  const height = (entries.at(-1)?.y ?? chartHeight - 12) + 12 + addedHeight;
   const titleScale = Math.min(1, (chartWidth - 12) / (title.length * letterWidths.title));
   return (
     <div class="scroll">

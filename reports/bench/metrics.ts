@@ -7,8 +7,9 @@ import { loadFor, wasLinearizable, worstNodeDown } from '../../harness/decision/
 import { availabilityText } from '../data/availability.ts';
 import { count, milliseconds, share } from '../data/format.ts';
 import { readPercentOf, type SubjectView } from './view.ts';
-import { describeStopped } from './failureOutcome.ts';
+import { describeLost, describeOutage, describeStopped } from './failureOutcome.ts';
 import { msAt, tailOf } from './tail.ts';
+import { failureWords } from './words/failure.ts';
 import { metricWords } from './words/metric.ts';
 
 export interface Metric {
@@ -22,6 +23,8 @@ export interface Metric {
   /** Null if not measured, or if there are too few samples. */
   of(subject: SubjectView): number | null;
   text(value: number): string;
+  /** Why there is no value, if there is more to say than that it was not measured. */
+  missing?(subject: SubjectView): string;
   /** The true figure may be higher. */
   isLowerBound?(subject: SubjectView): boolean;
 }
@@ -112,6 +115,23 @@ export function metricsIn(language: Language, tail = 99): readonly Metric[] {
       isLinear: true,
       of: ({ tolerance }) => tolerance?.lostDisks ?? null,
       text: String,
+    },
+    {
+      id: 'outage',
+      name: failureWords[language].outage,
+      better: 'less',
+      of: ({ measured }) => measured?.lostWrites?.outageMs ?? null,
+      text: (value) => milliseconds(value, language),
+      missing: ({ measured }) => describeOutage(measured?.lostWrites, language),
+    },
+    {
+      id: 'lost',
+      name: failureWords[language].lostWrites,
+      better: 'less',
+      isLinear: true,
+      of: ({ measured }) => measured?.lostWrites?.lost ?? null,
+      text: (value) => count(value, language),
+      missing: ({ measured }) => describeLost(measured?.lostWrites, language),
     },
   ];
 }

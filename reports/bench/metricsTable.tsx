@@ -57,7 +57,7 @@ function BarCell({
 }): JSX.Element {
   const words = useWords(metricWords);
   const value = figure.of(subject);
-  if (value === null) return <td class="missing">{words.missing}</td>;
+  if (value === null) return <td class="missing">{figure.missing?.(subject) ?? words.missing}</td>;
   const most = Math.max(...view.subjects.map((other) => figure.of(other) ?? 0));
   const isBest = !figure.isUnranked && shadeOf(figure, value, view.subjects) === shades;
   return (

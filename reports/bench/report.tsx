@@ -19,6 +19,7 @@ import { Failures } from './failures.tsx';
 import { MetricsTable } from './metricsTable.tsx';
 import { Freshness } from './freshness.tsx';
 import { lineGroupsOf } from './lines.tsx';
+import { LostWritesChart } from './lostWrites.tsx';
 import { Method } from './method.tsx';
 import { PercentileCurves } from './percentiles.tsx';
 import { Planes } from './plane.tsx';
@@ -64,7 +65,8 @@ export function renderBench(
     <main>
       <Recommendations view={view} isRunning={isRunning} />
       <Reference subjects={view.subjects} />
-      {decisions.flatMap(({ profiles }) => profiles).length > 1 && (
+      {/* A pruned grid may lack the best size for other requirements. */}
+      {decisions.flatMap(({ profiles }) => profiles).length > 1 && !results.isGridPruned && (
         <Controls view={view} decisions={decisions} />
       )}
       {planes && <QuorumLatencies view={view} planes={planes} />}
@@ -79,6 +81,9 @@ export function renderBench(
       {view.subjects.some(({ measured }) => measured) && (
         <Panel id="charts" title={words.latencyAndFreshness} isOpen={planes === null && !results.search}>
           <div class="columns">
+            {sizes.map((one) => (
+              <LostWritesChart key={one.size?.count} view={one} />
+            ))}
             <PercentileCurves groups={groups} />
             {groups.map((group) => (
               <Freshness key={group.id} group={group} />

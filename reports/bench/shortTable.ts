@@ -9,6 +9,7 @@ import { decimal, share } from '../data/format.ts';
 import { familyOf } from './planes.ts';
 import { kinds, msAt, responseOf, tailOf } from './tail.ts';
 import type { BenchView, SubjectView } from './view.ts';
+import { failureWords } from './words/failure.ts';
 import { sourceWords, tableWords } from './words/table.ts';
 
 type Column = readonly [heading: string, cell: (subject: SubjectView) => string | number | null | undefined];
@@ -48,6 +49,15 @@ function columnsOf(view: BenchView): readonly Column[] {
     ],
     [`${words.mayBeDown} (${sources.computed})`, (one) => (one.tolerance ? failuresOf(one) : null)],
     [`${words.mayBeDown} (${sources[mode]})`, (one) => (one.tolerance ? null : failuresOf(one))],
+    [
+      `${failureWords[language].outage}, ms (${sources[mode]})`,
+      ({ measured }) => measured?.lostWrites?.outageMs?.toFixed(0),
+    ],
+    [
+      `${failureWords[language].lostWrites} (${sources[mode]})`,
+      ({ measured }) =>
+        measured?.lostWrites && (measured.lostWrites.lost ?? failureWords[language].notTested),
+    ],
     [words.linearizable, (subject) => linearizabilityOf(subject, view)],
     [words.recommended, ({ isRecommended }) => (isRecommended ? words.yes : null)],
   ];

@@ -57,6 +57,11 @@ export class Availability implements LoadObserver {
       .every((kind) => this.courseOf(kind, during).isSettled);
   }
 
+  /** Whether most operations failed even before the failure, so that nothing can be blamed on it. */
+  get wasFailing(): boolean {
+    return isHalved(successRate(this.before()), 1);
+  }
+
   results(failure: FailureResults['failure']): FailureResults {
     const during = this.during(this.healedNs);
     const [read, write] = [this.courseOf('read', during), this.courseOf('write', during)];

@@ -14,7 +14,7 @@ import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op, Process } from '../../contract/event.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Timers } from '../../run/timers.ts';
-import type { Routes } from './routes.ts';
+import type { Route, Routes } from './routes.ts';
 
 /** A timer callback. */
 export type TimerCallback = (nowNs: number) => void;
@@ -24,6 +24,8 @@ export interface LoadOperation {
   readonly isRead: boolean;
   /** The nodes nearest to the client, if it has a location. The same array for all clients there. */
   readonly near?: readonly NodeId[];
+  /** Where to send it. By default, the pool chooses. */
+  readonly route?: Route;
 }
 
 export const readOf = (key: string): LoadOperation => ({ action: { kind: 'read', key }, isRead: true });
@@ -79,14 +81,15 @@ export class Clients {
   }
 
   /** Invokes an operation. With `isOneShot`, a new client without session state performs it. */
-  invoke({ action, isRead, near }: LoadOperation, nowNs: number, onEnd: OnComplete, isOneShot = false): void {
+  invoke(operation: LoadOperation, nowNs: number, onEnd: OnComplete, isOneShot = false): void {
+    const { action, isRead, near } = operation;
     const { routes, timers } = this.options;
     const session =
       (isOneShot ? undefined : this.takeIdle(near)) ?? this.newSession(isRead, near, nowNs, isOneShot);
     const { client, process } = session;
-    const route = this.isSticky(isRead)
-      ? { node: client.entryNode(isRead) }
-      : routes.choose(isRead, nowNs, near);
+    const route =
+      operation.route ??
+      (this.isSticky(isRead) ? { node: client.entryNode(isRead) } : routes.choose(isRead, nowNs, near));
     const { node } = route;
     const value = 'value' in action ? action.value : null;
     session.current = { action, isRead, asked: node, onEnd };

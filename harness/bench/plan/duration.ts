@@ -23,7 +23,9 @@ export function simSeconds(subject: BenchSubject, seconds: Seconds): number {
 
 /** For one subject on real processes. */
 export function realSeconds(latencyRuns: number, overheadRuns: number, seconds: Seconds): number {
-  const { capacity, repetition, run, overhead, freshness, failures, verdict } = seconds;
+  const { capacity, repetition, run, overhead, freshness, failures, lostWrites, verdict } = seconds;
   const throughput = capacity + repetitionRounds * repetition;
-  return throughput + latencyRuns * run + overheadRuns * overhead + freshness + failures + verdict;
+  return (
+    throughput + latencyRuns * run + overheadRuns * overhead + freshness + failures + lostWrites + verdict
+  );
 }

@@ -36,7 +36,7 @@ export interface Effort {
     readonly rateMax: number;
     readonly rounds: number;
     readonly run: Pick<LoadPlan, 'keys' | 'warmUp' | 'lastsMs'>;
-    /** Whether reference clusters stay up between latency runs, and the runs with faults overlap. */
+    /** Whether clusters of reference nodes, or in namespaces, stay up between latency runs, and the runs with faults overlap. */
     readonly allowsSeveralClusters: boolean;
     /** The rounds, from 0, that also measure the overhead. */
     readonly overheadRounds: readonly number[];
@@ -47,7 +47,15 @@ export interface Effort {
   /** The estimated duration of each kind of step on two cores. */
   readonly seconds: Readonly<
     Record<
-      'sim' | 'capacity' | 'repetition' | 'run' | 'overhead' | 'freshness' | 'failures' | 'verdict',
+      | 'sim'
+      | 'capacity'
+      | 'repetition'
+      | 'run'
+      | 'overhead'
+      | 'freshness'
+      | 'failures'
+      | 'lostWrites'
+      | 'verdict',
       number
     >
   >;
@@ -89,6 +97,7 @@ export const longEffort: Effort = {
     overhead: 7,
     freshness: 6,
     failures: 10,
+    lostWrites: 8,
     verdict: 11,
   },
 };
@@ -121,7 +130,17 @@ export const shortEffort: Effort = {
     probes: { rateFactor: 2, lastsMs: 2500, errorMax: 0.022 },
     faultSeconds: 4,
   },
-  seconds: { sim: 2, capacity: 7, repetition: 1, run: 2, overhead: 3, freshness: 6, failures: 9, verdict: 4 },
+  seconds: {
+    sim: 2,
+    capacity: 7,
+    repetition: 1,
+    run: 2,
+    overhead: 3,
+    freshness: 6,
+    failures: 9,
+    lostWrites: 4,
+    verdict: 4,
+  },
 };
 
 /**
@@ -190,10 +209,17 @@ export function onGrid(effort: Effort): Effort {
   const { seconds } = effort;
   // A run also writes its keys, and checks its history.
   const run = 0.2 + gridRunMs(effort, gridLatencyRate(effort)) / 1000;
-  const { failures, verdict } = seconds;
+  const { failures, lostWrites, verdict } = seconds;
   return {
     ...effort,
-    seconds: { ...seconds, run, overhead: 2 * run, failures: failures / 2, verdict: verdict / 2 },
+    seconds: {
+      ...seconds,
+      run,
+      overhead: 2 * run,
+      failures: failures / 2,
+      lostWrites: lostWrites / 2,
+      verdict: verdict / 2,
+    },
   };
 }
 
@@ -226,6 +252,7 @@ export function onNetwork(effort: Effort, network: NetworkLatency): Effort {
       run: seconds.run + added,
       overhead: seconds.overhead + added,
       failures: faultFactor * seconds.failures,
+      lostWrites: faultFactor * seconds.lostWrites,
       verdict: faultFactor * seconds.verdict,
     },
   };

@@ -20,6 +20,8 @@ export interface BenchPlan extends BenchSetup, Deployments {
 }
 
 const fullPairs = 12;
+/** Each subject in namespaces keeps a cluster of its own, so no test needs more. */
+const untestedPairs = 4;
 
 /** `loaded` is the result of `loadTarget`. */
 export function planBench(config: BenchConfig, loaded?: SystemUnderTest): BenchPlan {
@@ -37,7 +39,7 @@ export function planBench(config: BenchConfig, loaded?: SystemUnderTest): BenchP
     ...selection,
     latencyGrid,
     ...(latencyGrid.length > 0 && { effort: onGrid(setup.effort) }),
-    pairs: config.full ? fullPairs : rounds,
+    pairs: config.full ? fullPairs : setup.usesNamespaces ? untestedPairs : rounds,
     modes: { sim, real: config.sim !== true },
   };
 }

@@ -16,7 +16,7 @@ import { choose } from '../../text/choice.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { inTurnPlacement, type BenchConfig } from '../config.ts';
 import { hasRegionalLevel } from '../deployment/tuning.ts';
-import type { BenchSystem } from '../system.ts';
+import { isOnLoopback, loopback, type BenchSystem } from '../system.ts';
 import { message } from '../../contract/messages/index.ts';
 import {
   longEffort,
@@ -27,13 +27,7 @@ import {
   type Effort,
 } from './effort.ts';
 import { shareIn } from './requirements.ts';
-import {
-  defaultModel,
-  simulatedProgramOf,
-  takesQuorumSizes,
-  targetsOf,
-  type NamedTarget,
-} from './targets.ts';
+import { defaultModel, takesQuorumSizes, targetsOf, type NamedTarget } from './targets.ts';
 import { derivedOptions, roundTripOf, waitsForPeers } from '../../latency/timeouts.ts';
 import { protocols } from '../deployment/protocols.ts';
 import { evenReadShare, rarerShareOf, rareShares } from '../load/mix.ts';
@@ -47,6 +41,8 @@ export interface BenchSetup {
   readonly effort: Effort;
   /** Whether nodes are placed in regions by the search or by the user, and not in turn. */
   readonly isPlanned: boolean;
+  /** Whether real processes run in network namespaces. */
+  readonly usesNamespaces: boolean;
   /** The user's program, if it runs in virtual time. */
   readonly program?: SystemUnderTest | undefined;
 }
@@ -59,18 +55,20 @@ export const keyChoices = [{ name: 'uniform' }, { name: 'zipfian' }] as const;
 /** On this network, quorum sizes matter more than CPU noise, and writes replicate slowly enough to cause stale reads. */
 export const defaultNetwork = 'lnkd-disk';
 /**
- * For a user's program in virtual time. `defaultNetwork` delays the messages that store something, which a program reveals only by
+ * For a user's program in virtual time, and for a `--system`. `defaultNetwork` delays the messages that store something, which a program reveals only by
  * its HTTP methods. This one delays all messages alike and no disk, and varies enough to cause stale reads too.
  */
 export const programNetwork = 'exponential:2ms';
-/** The real processes of a `--system` connect directly. */
-const loopback = { name: 'loopback', places: ['this machine'], between: {} };
+
+/** A database takes seconds to serve again after each fault. */
+const databaseFaultSeconds = 14;
 
 /** `loaded` is the result of `loadTarget`. */
 export function setupOf(config: BenchConfig, loaded?: SystemUnderTest): BenchSetup {
-  const isSystem = isOnLoopback(config);
+  const isSystem = config.system !== undefined && config.sim !== true;
+  const usesNamespaces = isSystem && config.latency !== undefined;
   const program = config.sim === true ? loaded : undefined;
-  const links = isSystem ? loopback : networkNamed(config.latency ?? defaultNetwork);
+  const links = isSystem && !usesNamespaces ? loopback : networkNamed(config.latency ?? defaultNetwork);
   const isPlanned = plansRegions(config, links);
   const network = isPlanned ? withClientsEverywhere(links) : links;
   const isDefault = defaultSweeps(config).length > 0;
@@ -84,29 +82,13 @@ export function setupOf(config: BenchConfig, loaded?: SystemUnderTest): BenchSet
   return {
     config,
     isPlanned,
+    usesNamespaces,
     program,
     targets,
     network: config.clientsIn === undefined ? network : withClients(network, config.clientsIn),
     effort: mayQueue ? onNetwork(effort, network) : effort,
     loads: loadsOf(config, loaded !== undefined && workloadOf(loaded, program) !== 'register'),
   };
-}
-
-/**
- * Names the default network of a simulated program, so that the journal and the repeat command hold it. A `baseline` that was
- * measured on `defaultNetwork` can be compared only there.
- */
-export function withProgramNetwork(
-  config: BenchConfig,
-  baseline: Pick<BenchResults, 'network'> | undefined,
-): BenchConfig {
-  if (config.latency !== undefined || simulatedProgramOf(config) === undefined) return config;
-  const latency = baseline?.network.name === defaultNetwork ? defaultNetwork : programNetwork;
-  return { ...config, latency };
-}
-
-function isOnLoopback({ system, sim }: BenchConfig): boolean {
-  return system !== undefined && sim !== true;
 }
 
 function plansRegions(config: BenchConfig, network: NetworkLatency): boolean {
@@ -198,13 +180,19 @@ export function systemOf(setup: BenchSetup, subject: BenchSubject): BenchSystem 
   const faults = target.model.faultsDefault?.filter((fault) =>
     applicableFaults(target, optionsForWorkload(target.model, set, workload), runtime).includes(fault),
   );
+  const faultSeconds = Math.max(effort.real.faultSeconds, setup.usesNamespaces ? databaseFaultSeconds : 0);
+  // Lost writes are not counted for a test's own operations, so its run with faults has to last through a failover.
+  const needsWholeRun = setup.usesNamespaces && workload === 'custom';
   const opened = open({
-    ...{ workload, set, nodes: subject.nodes, seed: config.seed, concurrency: 10 },
+    workload,
+    set,
+    nodes: subject.nodes,
+    seed: config.seed,
+    concurrency: 10,
     ...(isInTurn && { ignoresRegions: true }),
-    timeLimit: effort.real.faultSeconds,
-    faultInterval: effort.real.faultSeconds / 4,
+    ...(!needsWholeRun && { timeLimit: faultSeconds, faultInterval: faultSeconds / 4 }),
     ...(faults && { faults: faults.join(',') || 'none' }),
-    ...(config.system === undefined && { latency: network.name }),
+    ...(!isOnLoopback({ network }) && { latency: network.name }),
   });
   return { ...planRun(opened, opened.settings, runtime), subject, network, derived };
 }

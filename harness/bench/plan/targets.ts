@@ -8,6 +8,8 @@ import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { flagArgs } from '../../text/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
+import type { NetworkKind } from '../../contract/config.ts';
+import { databaseNetwork } from '../../targets/networks.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
 import { openSubmissionTarget } from '../../targets/submission/target.ts';
@@ -69,25 +71,28 @@ export function simulatedProgramOf({
 
 /** Runs the user's definition or adapter, if there is one. Undefined if only reference models are selected. */
 export async function loadTarget(config: BenchConfig): Promise<SystemUnderTest | undefined> {
-  const { system, submission } = config;
+  const { system, submission, latency } = config;
   if (system !== undefined) {
-    // Only real processes connect directly, without delay.
-    const [other] = flagArgs(config, [
-      'model',
-      'compare',
-      'submission',
-      ...(config.sim ? [] : ['latency' as const]),
-    ]);
+    const [other] = flagArgs(config, ['model', 'compare', 'submission']);
     if (other !== undefined) throw new UsageError(message('bench-system-with-others', { other }));
   }
   const program = simulatedProgramOf(config);
   if (program !== undefined)
     return (await (await import('../../campaign/workers.ts')).openCampaign(program)).campaign.target;
-  if (system !== undefined)
-    return (await import('../../targets/index.ts')).openTarget({ system, network: 'loopback' });
+  if (system !== undefined) {
+    const { openTarget } = await import('../../targets/index.ts');
+    if (latency === undefined) return openTarget({ system, network: 'loopback' });
+    return openTarget({ system, latency, network: await systemNetwork(system) });
+  }
   if (submission === undefined) return undefined;
   const declared = readSubmission(submission, models);
   return openSubmissionTarget({ ...declared, manifest: withoutRandomRuns(declared.manifest) });
+}
+
+/** Namespaces, unless this machine has none, or the system is a running cluster that they could not reach. */
+export async function systemNetwork(system: string): Promise<NetworkKind> {
+  const { needsHostNetwork } = await import('../../targets/index.ts');
+  return (await needsHostNetwork({ system })) ? 'loopback' : databaseNetwork({});
 }
 
 function modelNamesOf({ model, compare, submission, system }: BenchConfig): readonly string[] {

@@ -5,7 +5,7 @@ import type { BenchVerdict } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Results } from '../../contract/results.ts';
 import { worst } from '../../contract/verdict.ts';
-import { claimsLinearizable, ifClaimed, verdictBy } from '../verdicts.ts';
+import { claimsLinearizable, ifClaimed, missingFault, notTested, verdictBy } from '../verdicts.ts';
 import type { BenchSystem } from '../system.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { judge } from '../../results/judge.ts';
@@ -19,6 +19,9 @@ export function checkFaultyRun(system: CheckedSystem, recorded: Recorded, budget
     const results = checkAgainst(system, level, recorded, budget);
     const runs = level === null && system.config.faults.length > 0 ? 1 : 0;
     const { valid, reasons, repro } = results;
+    const effective = Object.keys(results.faults).filter((fault) => results.faults[fault]?.effective);
+    const missing = missingFault(system.description, effective);
+    if (valid === true && missing !== undefined) return notTested(missing, runs);
     return { valid, runs, ...firstReason(results), ...(reasons.length > 0 && { repro }) };
   });
 }

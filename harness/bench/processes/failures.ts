@@ -53,6 +53,8 @@ export async function failuresOf(system: BenchSystem, settings: FailureSettings)
       await runLoad({ system, running, plan, seed, signal, observer, leader: leader ?? undefined });
       results.push(observer.results(failure));
     });
+    // Without this one, the others could overstate what the system survives.
+    if (observer.wasFailing) return [];
   }
   return results;
 }

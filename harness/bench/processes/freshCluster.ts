@@ -8,7 +8,7 @@ import type { DisturbanceWatch } from '../../runtime/process/disturbanceWatch.ts
 import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { ClusterWatcher } from '../../runtime/process/processDriver.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
-import { hasOwnClient, type BenchSystem } from '../system.ts';
+import { hasOwnClient, isOnLoopback, type BenchSystem } from '../system.ts';
 import { Unresponsive } from '../unresponsive.ts';
 import { message } from '../../contract/messages/index.ts';
 
@@ -53,8 +53,7 @@ export async function withFreshCluster<T>(
   const { target, model, config, network } = system;
   const { roster } = system.description;
   const entrances = target.runnerOptions?.(config).entrances ?? roster.entrances;
-  // The nodes of a `--system` connect directly, so its network has no delays to look up.
-  const delays = config.system === undefined && { latency: network.name };
+  const delays = !isOnLoopback(system) && { latency: network.name };
   const settings = { ...config, seed, ...delays, concurrency: ownClientsMax };
   return withTemporaryFolder(resolve(parent, 'bench-cluster-'), async (folder) => {
     const start = (watcher?: ClusterWatcher): Promise<RunningSystem> =>

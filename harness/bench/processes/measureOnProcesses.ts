@@ -1,52 +1,27 @@
 /**
- * Measures subjects on real processes, one at a time: first each one's capacity, then latency at a fixed fraction of the
- * lowest capacity. Latency runs form a randomized block design, so machine noise affects all subjects alike: each block runs every
- * subject once, in a seeded order, and the runs of a block are compared as pairs. The repetitions of throughput take turns in
- * the same way. Subjects that only complete a grid take part in the latency runs alone.
+ * Measures subjects on real processes: first each one's capacity, then latency at a fixed fraction of the lowest capacity, and then
+ * what faults do to it.
  */
-import { createPrng } from '../../base/prng.ts';
-import { message, type Phrase } from '../../contract/messages/index.ts';
-import { capacityOf, repetitionOf } from './capacity.ts';
-import { failuresOf } from './failures.ts';
-import { verdictOf } from './faultyRun.ts';
-import { freshnessOf, type Freshness } from './freshness.ts';
-import { afterDisturbed, loadOnce, type LoadOnce } from './loadOnce.ts';
-import type { Workspace } from './freshCluster.ts';
-import type { BenchSystem } from '../system.ts';
-import { paceOf } from '../plan/pace.ts';
-import { realResultsOf } from '../plan/realResults.ts';
-import { emptyResults, Unresponsive } from '../unresponsive.ts';
-import { predictSystem } from '../staleness/predictSystem.ts';
-import type { BenchVerdict, Capacity, FailureResults, BenchSubject } from '../../contract/bench.ts';
+import type { BenchSubject, Capacity, Measured } from '../../contract/bench.ts';
 import { Interrupted } from '../../contract/exit.ts';
-import { overheadOf, withoutDelay } from './overhead.ts';
-import { WarmClusters, withSizesInRequests, type Clusters } from './warmClusters.ts';
-import { ofVerdict, undisturbed, type Measurement } from './undisturbed.ts';
-import type { Step } from '../plan/duration.ts';
-import { preflight } from './preflight.ts';
-import { systemOf, type BenchPlan } from '../plan/plan.ts';
-import type { PhaseResults } from '../results.ts';
-import type { BenchSteps } from '../steps.ts';
+import { message } from '../../contract/messages/index.ts';
 import { gridLatencyRate, gridRunMs, realLatencyRate } from '../plan/effort.ts';
-import { isFaster, repetitionRounds, withRepetitions, type Repetition } from '../statistics/throughput.ts';
+import { paceOf } from '../plan/pace.ts';
+import type { BenchPlan } from '../plan/plan.ts';
+import { realResultsOf } from '../plan/realResults.ts';
+import type { PhaseResults } from '../results.ts';
+import { predictSystem } from '../staleness/predictSystem.ts';
+import { isFaster } from '../statistics/throughput.ts';
+import type { BenchSteps } from '../steps.ts';
 import { timingOf } from '../timing.ts';
-
-/** A subject's measurements so far. */
-interface SubjectState {
-  readonly system: BenchSystem;
-  readonly isLatencyOnly: boolean;
-  capacity: Capacity | null;
-  /** If set, the subject's remaining measurements are skipped. */
-  unresponsive: Unresponsive | null;
-  /** For each load of the plan. */
-  readonly runs: readonly LoadOnce[][];
-  /** Latency runs without network delay, made only if there is a prediction to add them to. */
-  readonly undelayed: { readonly system: BenchSystem; readonly runs: LoadOnce[] };
-  freshness: Freshness | null;
-  failures: readonly FailureResults[] | null;
-  /** From a run with faults. */
-  verdict: BenchVerdict | null;
-}
+import { emptyResults, Unresponsive } from '../unresponsive.ts';
+import type { Workspace } from './freshCluster.ts';
+import { measureInNamespaces } from './inNamespaces.ts';
+import { overheadOf } from './overhead.ts';
+import { measurePhase, stateOf, type FaultPhase, type Phase, type SubjectState } from './phases.ts';
+import { preflight } from './preflight.ts';
+import { undisturbed } from './undisturbed.ts';
+import { clusterKey, WarmClusters, type Clusters } from './warmClusters.ts';
 
 /** If it ends early, subjects without a finished load run are omitted. */
 export async function measureOnProcesses(
@@ -58,55 +33,35 @@ export async function measureOnProcesses(
   const hasGrid = grid.length > 0;
   const isIn = (list: readonly BenchSubject[], { name }: BenchSubject): boolean =>
     list.some((other) => other.name === name);
-  const subjects = plan.subjects.filter((subject) => isIn(shortlist, subject) || isIn(grid, subject));
-  const all = subjects.map((subject): SubjectState => {
-    const unmeasured = {
-      isLatencyOnly: !isIn(shortlist, subject),
-      capacity: null,
-      unresponsive: null,
-      freshness: null,
-      failures: null,
-      verdict: null,
-    };
-    const system = withSizesInRequests(systemOf(plan, subject));
-    const undelayed = { system: withoutDelay(system), runs: [] };
-    return { system, runs: plan.loads.map(() => []), undelayed, ...unmeasured };
-  });
+  const all = plan.subjects
+    .filter((subject) => isIn(shortlist, subject) || isIn(grid, subject))
+    .map((subject) => stateOf(plan, subject, !isIn(shortlist, subject)));
+  const responsive = (): SubjectState[] => all.filter(({ figures }) => figures.unresponsive === undefined);
+  const shortlisted = (): SubjectState[] => responsive().filter(({ isLatencyOnly }) => !isLatencyOnly);
   let pace = paceOf([]);
   let latencyPace = pace;
   let error: Error | null = null;
   try {
-    // Once is enough: such subjects are the same program with different options.
-    const needsPreflight = all.find(({ system }) => system.target.preflight !== undefined)?.system;
-    if (
-      needsPreflight !== undefined &&
-      steps.stored(`capacity ${needsPreflight.subject.name}`) === undefined
-    ) {
-      steps.start(message('bench-preflight', { name: needsPreflight.subject.name }));
-      const measure = (): Promise<void> => preflight(needsPreflight, workspace);
-      await undisturbed({ measure }, workspace, (text) => steps.warn(text));
-    }
-    const reusesClusters = all.every(({ system }) => sharesMachine(plan, system));
-    const clusters = { ...workspace, warm: reusesClusters ? new WarmClusters(workspace) : undefined };
-    const responsive = (): SubjectState[] => all.filter(({ unresponsive }) => unresponsive === null);
-    const shortlisted = (): SubjectState[] => responsive().filter(({ isLatencyOnly }) => !isLatencyOnly);
+    await preflightOnce(all, steps, workspace);
+    const warm = keepsClusters(plan, all) ? new WarmClusters(workspace) : undefined;
+    const clusters = { ...workspace, warm };
     try {
-      await measureCapacities(plan, shortlisted(), steps, clusters);
-      const unresponsive = all.find((state) => state.unresponsive)?.unresponsive;
-      if (shortlisted().length === 0 && unresponsive) throw unresponsive;
-      await repeatCapacities(plan, shortlisted(), steps, clusters);
-      const capacities = shortlisted().map(({ capacity }) => capacity?.perSecond ?? 0);
+      await runPhase(plan, { kind: 'throughput' }, shortlisted(), steps, clusters);
+      const [why] = all.flatMap(({ figures }) => figures.unresponsive ?? []);
+      if (shortlisted().length === 0 && why !== undefined) throw new Unresponsive(why);
+      const capacities = shortlisted().map(({ figures }) => figures.capacity?.perSecond ?? 0);
       pace = paceOf(capacities, plan.effort.real.rateMax);
       const rateMax = hasGrid ? gridLatencyRate(plan.effort) : realLatencyRate(plan.effort);
       latencyPace = paceOf(capacities, rateMax);
       const { perSecond } = latencyPace;
       const lastsMs = hasGrid ? gridRunMs(plan.effort, perSecond) : plan.effort.real.run.lastsMs;
-      await measureLoads(plan, responsive(), { perSecond, lastsMs }, steps, clusters);
-      for (const state of shortlisted()) await measureFreshness(plan, state, pace.perSecond, steps, clusters);
+      const latency = { kind: 'latency', perSecond, lastsMs, probeRate: pace.perSecond } as const;
+      await runPhase(plan, latency, responsive(), steps, clusters);
     } finally {
-      await clusters.warm?.close();
+      await warm?.close();
     }
-    await measureFaults(plan, shortlisted(), pace.perSecond, steps, workspace);
+    const faultRate = Math.min(pace.perSecond, plan.usesNamespaces ? databaseFaultRateMax : Infinity);
+    await measureFaults(plan, shortlisted(), faultRate, steps, workspace);
   } catch (thrown) {
     // Ctrl-C reaches every process in the terminal, so errors after it are spurious.
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
@@ -114,173 +69,79 @@ export async function measureOnProcesses(
   return { measured: resultsOf(plan, all, latencyPace), error };
 }
 
+/** Once is enough: such subjects are the same program with different options. */
+async function preflightOnce(
+  all: readonly SubjectState[],
+  steps: BenchSteps,
+  workspace: Workspace,
+): Promise<void> {
+  const system = all.find((state) => state.system.target.preflight !== undefined)?.system;
+  if (system === undefined || steps.stored(`capacity ${system.subject.name}`) !== undefined) return;
+  steps.start(message('bench-preflight', { name: system.subject.name }));
+  await undisturbed({ measure: () => preflight(system, workspace) }, workspace, (text) => steps.warn(text));
+}
+
+async function runPhase(
+  plan: BenchPlan,
+  phase: Phase,
+  states: readonly SubjectState[],
+  steps: BenchSteps,
+  clusters: Clusters,
+): Promise<void> {
+  if (!plan.usesNamespaces) return measurePhase(plan, phase, states, steps, clusters);
+  const isKept = clusters.warm !== undefined;
+  // Databases are too large, and too busy when idle, to be kept side by side.
+  for (const group of isKept ? states.map((state) => [state]) : [states])
+    await measureInNamespaces(plan, phase, group, steps, { ...clusters, keepsClusters: isKept });
+}
+
 function resultsOf(
   plan: BenchPlan,
   all: readonly SubjectState[],
   pace: ReturnType<typeof paceOf>,
 ): PhaseResults['measured'] {
-  const loaded = all.filter(({ runs: [first] }) => first !== undefined && first.length > 0);
-  const unresponsiveResults = all.flatMap(({ system, unresponsive }) =>
-    unresponsive && loaded.length > 0 ? [[system.subject.name, emptyResults(unresponsive)] as const] : [],
+  const loaded = all.filter(({ figures }) => (figures.runs?.[0]?.length ?? 0) > 0);
+  const unresponsive = all.flatMap(({ system, figures: { unresponsive: why } }) =>
+    why && loaded.length > 0 ? [[system.subject.name, emptyResults(new Unresponsive(why))] as const] : [],
   );
-  const measured = loaded.map(({ system, runs, freshness, undelayed, ...state }) => {
-    const loads = plan.loads.map((load, at) => ({ load: { ...load, ...pace }, runs: runs[at] ?? [] }));
-    const probed = freshness?.probed ?? null;
-    const prediction = freshness && predictSystem(system, freshness.surroundings);
-    const capacity = state.capacity && ranked(state.capacity, loaded);
-    const results = realResultsOf({ ...state, capacity, loads, probed, prediction });
-    const overhead = undelayed.runs.length > 0 && { overhead: overheadOf(undelayed.runs) };
-    return [system.subject.name, { ...results, ...overhead, timing: timingOf(system) }] as const;
+  const keys = [...new Set(loaded.map(({ system }) => clusterKey(system)))];
+  const keptClusterOf = ({ system }: SubjectState): number | undefined =>
+    keepsClusters(plan, all) ? keys.indexOf(clusterKey(system)) : undefined;
+  const measured = loaded.map((state): [string, Measured] => {
+    const { system, isLatencyOnly } = state;
+    const { runs = [], freshness, undelayed, capacity, failures, lostWrites, verdict } = state.figures;
+    const keptCluster = keptClusterOf(state);
+    const rivals = loaded.filter((other) => keptClusterOf(other) === keptCluster);
+    const results = realResultsOf({
+      loads: plan.loads.map((load, at) => ({ load: { ...load, ...pace }, runs: runs[at] ?? [] })),
+      capacity: capacity ? ranked(capacity, rivals) : null,
+      probed: freshness?.probed ?? null,
+      prediction: freshness ? predictSystem(system, freshness.surroundings) : null,
+      failures: failures ?? null,
+      verdict: verdict ?? null,
+      isLatencyOnly,
+    });
+    const further = {
+      ...(lostWrites && { lostWrites }),
+      ...(keptCluster !== undefined && { keptCluster }),
+      ...(undelayed?.length && { overhead: overheadOf(undelayed) }),
+    };
+    return [system.subject.name, { ...results, ...further, timing: timingOf(system) }];
   });
-  return new Map([...unresponsiveResults, ...measured]);
+  return new Map([...unresponsive, ...measured]);
 }
 
-function ranked(capacity: Capacity, all: readonly SubjectState[]): Capacity {
-  const slower = all.filter((other) => other.capacity !== null && isFaster(capacity, other.capacity));
+function ranked(capacity: Capacity, rivals: readonly SubjectState[]): Capacity {
+  const slower = rivals.filter(({ figures }) => figures.capacity && isFaster(capacity, figures.capacity));
   return { ...capacity, fasterThan: slower.map(({ system }) => system.subject.name) };
 }
 
-/** Journals only an undisturbed result. */
-function measureStep<Result>(
-  steps: BenchSteps,
-  clusters: Clusters,
-  step: Step,
-  description: Phrase,
-  measurement: Measurement<Result>,
-): Promise<Result> {
-  return steps.run(step, description, () => undisturbed(measurement, clusters, (text) => steps.warn(text)));
-}
-
-async function measureCapacities(
-  { config: { seed }, loads: [load], effort }: BenchPlan,
-  all: readonly SubjectState[],
-  steps: BenchSteps,
-  clusters: Clusters,
-): Promise<void> {
-  for (const state of all) {
-    const { name } = state.system.subject;
-    try {
-      const description = message('bench-measuring-throughput', { name });
-      state.capacity = await measureStep(steps, clusters, `capacity ${name}`, description, {
-        measure: (watched) =>
-          capacityOf(state.system, { ...watched, seed, effort, readShare: load?.readShare ?? 0.5 }),
-      });
-    } catch (error) {
-      if (!(error instanceof Unresponsive)) throw error;
-      state.unresponsive = error;
-    }
-  }
-}
-
-async function repeatCapacities(
-  { config: { seed }, loads: [load], effort }: BenchPlan,
-  all: readonly SubjectState[],
-  steps: BenchSteps,
-  clusters: Clusters,
-): Promise<void> {
-  const searched = all.flatMap((state) => {
-    const search = state.capacity;
-    return search !== null && search.perSecond > 0
-      ? [{ state, search, attempts: [] as (Repetition | null)[] }]
-      : [];
-  });
-  const settings = { seed, effort, readShare: load?.readShare ?? 0.5 };
-  const prng = createPrng(seed).fork('repetitions');
-  for (let round = 0; round < repetitionRounds; round++) {
-    for (const { state, search, attempts } of prng.shuffle(searched)) {
-      const { name } = state.system.subject;
-      const description = message('bench-measuring-throughput', { name });
-      attempts.push(
-        await measureStep(steps, clusters, `repetition ${name}, round ${round}`, description, {
-          measure: (watched) => repetitionOf(state.system, search, { ...watched, ...settings }),
-        }),
-      );
-      state.capacity = withRepetitions(search, attempts);
-    }
-  }
-  for (const { system, capacity } of all)
-    if (capacity?.failedSteps)
-      steps.warn(message('bench-step-served-nothing', { name: system.subject.name }));
-}
-
-async function measureLoads(
-  { config: { seed }, loads, pairs, effort, modes }: BenchPlan,
-  all: readonly SubjectState[],
-  { perSecond, lastsMs }: { readonly perSecond: number; readonly lastsMs: number },
-  steps: BenchSteps,
-  clusters: Clusters,
-): Promise<void> {
-  const prng = createPrng(seed).fork('blocks');
-  for (let block = 0; block < pairs; block++) {
-    for (const [at, load] of loads.entries()) {
-      const run = (system: BenchSystem): Measurement<LoadOnce> => ({
-        carryOver: afterDisturbed,
-        measure: (watched) =>
-          loadOnce(system, {
-            ...watched,
-            ...effort.real.run,
-            lastsMs,
-            load: { ...load, perSecond },
-            // All subjects of a block get the same requests.
-            seed: seed + block,
-            block,
-            ...(steps.isBehindSchedule && { repeatsMax: 0 }),
-          }),
-      });
-      for (const { system, runs, undelayed, isLatencyOnly } of prng.fork(`${block}/${at}`).shuffle(all)) {
-        const { name } = system.subject;
-        const description = message('bench-measuring-latency', {
-          name,
-          perSecond,
-          round: block + 1,
-          rounds: pairs,
-        });
-        runs[at]?.push(
-          await measureStep(
-            steps,
-            clusters,
-            `run ${name}, load ${at}, block ${block}`,
-            description,
-            run(system),
-          ),
-        );
-        // Directly after the run that it is compared with, because the machine's speed drifts.
-        if (!modes.sim || isLatencyOnly || at > 0 || !effort.real.overheadRounds.includes(block)) continue;
-        const step = `overhead ${name}, block ${block}` as const;
-        undelayed.runs.push(
-          await measureStep(
-            steps,
-            clusters,
-            step,
-            message('bench-measuring-overhead', { name }),
-            run(undelayed.system),
-          ),
-        );
-      }
-    }
-  }
-}
-
-async function measureFreshness(
-  { config: { seed }, loads: [load], effort }: BenchPlan,
-  state: SubjectState,
-  perSecond: number,
-  steps: BenchSteps,
-  clusters: Clusters,
-): Promise<void> {
-  const { name } = state.system.subject;
-  const { rateFactor, ...probes } = effort.real.probes;
-  // Probes need reads and writes.
-  if (load === undefined || load.isCustom) return;
-  const description = message('bench-measuring-staleness', { name });
-  state.freshness = await measureStep(steps, clusters, `freshness ${name}`, description, {
-    measure: (watched) =>
-      freshnessOf(state.system, { ...watched, ...probes, seed, perSecond: perSecond * rateFactor }),
-  });
-}
-
-/** The most nodes that run at once under faults, unless two clusters have more. */
-const nodesAtOnce = 9;
+/** The most nodes that run at once under faults, unless two clusters have more. A database spends most of that time waiting. */
+const nodesAtOnce = { reference: 9, inNamespaces: 15 };
+/** A request that hangs costs a database a new connection, and often a process. Several clusters must bear that at once. */
+const databaseFaultRateMax = 25;
+/** The longer ones go first, so that none is left to run alone at the end. */
+const faultPhases: readonly FaultPhase['kind'][] = ['failures', 'lostWrites', 'verdict'];
 
 /** These measurements are insensitive to machine noise, so they need no interleaving, and can overlap. */
 async function measureFaults(
@@ -290,35 +151,12 @@ async function measureFaults(
   steps: BenchSteps,
   workspace: Workspace,
 ): Promise<void> {
-  const { seed } = plan.config;
-  const [load] = plan.loads;
-  if (load === undefined) return;
-  const measurements = all.map((state) => {
-    const system = systemOf(plan, state.system.subject);
-    const { name } = system.subject;
-    const availability = async (): Promise<void> => {
-      const description = message('bench-measuring-availability', { name });
-      state.failures = await measureStep(steps, workspace, `failures ${name}`, description, {
-        measure: (watched) => failuresOf(system, { ...watched, seed, load: { ...load, perSecond } }),
-      });
-    };
-    const guarantee = async (): Promise<void> => {
-      const description = message('bench-checking-guarantee', { name });
-      state.verdict = await measureStep(steps, workspace, `verdict ${name}`, description, {
-        ...ofVerdict,
-        measure: (watched) => verdictOf(system, watched),
-      });
-    };
-    return { availability, guarantee };
-  });
-  // The longer ones go first, so that none is left to run alone at the end.
-  const pending = [
-    ...measurements.map(({ availability }) => availability),
-    ...measurements.map(({ guarantee }) => guarantee),
-  ];
+  const pending = faultPhases.flatMap((kind) =>
+    all.map((state) => () => runPhase(plan, { kind, perSecond }, [state], steps, workspace)),
+  );
   const nodes = Math.max(...all.map(({ system }) => system.description.roster.all.length));
-  const overlaps = all.every(({ system }) => sharesMachine(plan, system));
-  const lanes = overlaps ? Math.max(2, Math.floor(nodesAtOnce / nodes)) : 1;
+  const nodesMax = plan.usesNamespaces ? nodesAtOnce.inNamespaces : nodesAtOnce.reference;
+  const lanes = keepsClusters(plan, all) ? Math.max(2, Math.floor(nodesMax / nodes)) : 1;
   const errors: unknown[] = [];
   const work = async (): Promise<void> => {
     while (errors.length === 0 && pending.length > 0)
@@ -331,7 +169,8 @@ async function measureFaults(
   if (errors.length > 0) throw errors[0];
 }
 
-/** Only reference nodes can have several clusters at once: other systems may use fixed ports. */
-function sharesMachine({ effort }: BenchPlan, { target }: BenchSystem): boolean {
-  return effort.real.allowsSeveralClusters && target.isSimulatable === true;
+/** Whether clusters stay up between runs, and those with faults overlap. Outside namespaces, other systems may use fixed ports. */
+function keepsClusters({ effort, usesNamespaces }: BenchPlan, all: readonly SubjectState[]): boolean {
+  const areReferences = all.every(({ system }) => system.target.isSimulatable === true);
+  return effort.real.allowsSeveralClusters && (usesNamespaces || areReferences);
 }

@@ -10,13 +10,13 @@ import type { BenchSystem } from '../system.ts';
 import { withFreshCluster, type FreshCluster, type Workspace } from './freshCluster.ts';
 import { runLoad } from './runLoad.ts';
 
-const warmUpMs = 3000;
+/** In namespaces, mostly the clients have to be compiled. */
+const warmUpMs = { reference: 3000, other: 1000 };
 const warmUpPlan = {
   keys: 16,
   keyChoice: 'uniform',
   readShare: 0.5,
   pace: { kind: 'closed', clients: 8 },
-  warmUp: { atLeastMs: warmUpMs, atMostMs: warmUpMs },
   lastsMs: 0,
   timeoutMs: 2000,
 } as const;
@@ -49,7 +49,7 @@ export function withSizesInRequests(system: BenchSystem): BenchSystem {
 }
 
 /** The same for systems that can share a cluster. */
-function clusterKey({ subject, config, profile, network }: BenchSystem): string {
+export function clusterKey({ subject, config, profile, network }: BenchSystem): string {
   const { r: _r, w: _w, ...others } = config.options;
   const options = profile.operations.read === sizedOperations.read ? others : config.options;
   return JSON.stringify([subject.model, config.nodes, options, network]);
@@ -87,7 +87,9 @@ export class WarmClusters {
     const workspace = { ...this.workspace, watch: this.watch };
     return new Promise((resolve, reject) => {
       const stopped: Promise<void> = withFreshCluster(system, workspace, seed, async (cluster) => {
-        const plan = { ...warmUpPlan, keyPrefix: cluster.nextKeyPrefix() };
+        const ms = warmUpMs[system.target.isSimulatable ? 'reference' : 'other'];
+        const warmUp = { atLeastMs: ms, atMostMs: ms };
+        const plan = { ...warmUpPlan, warmUp, keyPrefix: cluster.nextKeyPrefix() };
         await runLoad({ system, running: cluster.running, plan, seed, signal });
         await new Promise<void>((release) => {
           this.stops.push(() => {

@@ -11,6 +11,7 @@ import { VersionsBehind } from '../staleness/versions.ts';
 import { failuresOf } from './failures.ts';
 import { freshnessOf } from './freshness.ts';
 import { latenciesOf } from './latencies.ts';
+import { lostWritesOf } from './lostWrites.ts';
 import type { Mix } from './simulateLoad.ts';
 import { throughputOf } from './throughput.ts';
 import { verdictOf } from './verdict.ts';
@@ -48,11 +49,13 @@ async function measureAll(system: VirtualSystem, mixes: readonly Mix[], effort: 
   const probed = primary.isCustom
     ? null
     : await freshnessOf(system, { afterMs: probedAfterMs, ...effort.sim.probes });
+  const lostWrites = await lostWritesOf(system, effort);
   return {
     loads,
     capacity: isReference ? await throughputOf(system, primary, first, effort) : null,
     staleness: probed && { ...probed, versions: versions.shares, excluded: versions.excluded },
     failures: await failuresOf(system, primary, effort),
+    ...(lostWrites && { lostWrites }),
     verdict: await verdictOf(system, effort),
     timing: timingOf(system),
     ...(fittedLegsOf(system.network) && { hasFittedEnds: true }),

@@ -7,6 +7,7 @@ import { serviceOf } from '../../client/profile.ts';
 import type { LoadResults } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
 import { message, phraseOf } from '../../contract/messages/index.ts';
+import type { Run } from '../../contract/runtime.ts';
 import { customOperations, generatedOperations } from '../load/customOperations.ts';
 import {
   deadlineMsOf,
@@ -29,36 +30,37 @@ export function loadOf({ readShare, keys }: Mix, pace: Pace, lastsMs: number, wa
   return { keys: 200, keyChoice: keys, readShare, pace, warmUp, lastsMs, timeoutMs: usualTimeoutMs };
 }
 
-/** Returns the history. Throws Unresponsive if a user's program crashed or was abandoned, and Error if a reference model did. */
+/** Returns the history. Throws as `simulateRun` does. */
 export async function simulateLoad(
-  {
-    target,
-    model,
-    description,
-    workload,
-    profile,
-    network,
-    config,
-    simulate,
-    delaysOnlyLinks,
-  }: VirtualSystem,
+  system: VirtualSystem,
   asked: LoadPlan,
   purpose: string,
   observer: LoadObserver,
 ): Promise<readonly Op[]> {
-  const { nodes } = config;
+  const { target, description, workload, profile, network, config } = system;
   const plan = withTimeoutFor(network, asked);
   const seed = `${config.seed}/${purpose}`;
   const entrances = target.runnerOptions?.(config).entrances;
   const custom =
     workload.name === 'register'
       ? undefined
-      : (customOperations(workload) ?? generatedOperations(workload, nodes, serviceOf(profile)));
+      : (customOperations(workload) ?? generatedOperations(workload, config.nodes, serviceOf(profile)));
+  const run = new LoadRun({ description, profile, plan, seed, observer, entrances, custom });
+  return simulateRun(system, run, seed, deadlineMsOf(plan));
+}
+
+/** Returns the history. Throws Unresponsive if a user's program crashed or was abandoned, and Error if a reference model did. */
+export async function simulateRun(
+  { target, model, network, simulate, delaysOnlyLinks }: VirtualSystem,
+  run: Run,
+  seed: string,
+  limitMs: number,
+): Promise<readonly Op[]> {
   const { history, failure, abandoned } = await simulate({
     personality: personalityFor(network, delaysOnlyLinks),
-    run: new LoadRun({ description, profile, plan, seed, observer, entrances, custom }),
+    run,
     prng: createPrng(seed).fork('world'),
-    limitMs: deadlineMsOf(plan),
+    limitMs,
     isUnmonitored: true,
   });
   if (failure !== null && target.isSimulatable)

@@ -5,7 +5,7 @@ import { simReproLine, type CampaignOptions } from '../../campaign/campaign.ts';
 import { trialOf } from '../../campaign/trials/trial.ts';
 import { planTrial } from '../../campaign/trials/trialPlan.ts';
 import { longEffort } from '../plan/effort.ts';
-import { combined, settledBy, type LevelVerdict } from '../verdicts.ts';
+import { combined, missingFault, notTested, settledBy, type LevelVerdict } from '../verdicts.ts';
 import { Tally } from '../../campaign/trials/tally.ts';
 import { phraseOf, withCoded } from '../../contract/messages/index.ts';
 import type { VirtualSystem } from './virtualSystem.ts';
@@ -31,7 +31,9 @@ export function verdictFlags(
   };
 }
 
-/** Stops at the first violation. */
+const seedsMax = 20;
+
+/** Stops at the first violation. The claim gets more than `seeds` if none of them had the fault that it needs. */
 async function checkSeeds(
   system: VirtualSystem,
   guarantee: Guarantee | null,
@@ -40,7 +42,13 @@ async function checkSeeds(
   const flags = verdictFlags(system, guarantee);
   const subject = await system.open(flags);
   const tally = new Tally();
-  for (let seed = 1; seed <= seeds; seed++) {
+  const effective: string[] = [];
+  const missing = (): string | undefined => missingFault(system.description, effective);
+  const isWorthWaiting =
+    guarantee === null && missingFault(system.description, system.config.faults) === undefined;
+  let seed = 0;
+  while (seed < seeds || (isWorthWaiting && missing() !== undefined && seed < seedsMax)) {
+    seed++;
     const plan = planTrial({ ...subject.campaign, skipsEdgeCases: true }, seed);
     const trial = trialOf(plan, await subject.simulate(plan));
     if (trial.kind !== null)
@@ -51,8 +59,11 @@ async function checkSeeds(
         repro: simReproLine(flags, trial),
       });
     tally.add(trial);
+    effective.push(...(trial.faults?.injected ?? []));
   }
   const summary = tally.summary();
+  const fault = missing();
+  if (summary.valid === true && fault !== undefined) return notTested(fault, seed);
   const why = summary.firstUnknown?.reason ?? summary.gaps[0]?.text;
-  return { valid: summary.valid, runs: seeds, ...(why !== undefined && { why }) };
+  return { valid: summary.valid, runs: seed, ...(why !== undefined && { why }) };
 }

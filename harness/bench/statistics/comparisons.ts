@@ -18,6 +18,8 @@ export interface Compared {
   /** The subject's name. */
   readonly name: string;
   readonly runs: readonly Pick<LoadRunResults, 'block' | 'all'>[];
+  /** Runs on two clusters that were kept would test the difference between those clusters, and not between their subjects. */
+  readonly keptCluster?: number | undefined;
 }
 
 type Candidate = readonly [a: Compared, b: Compared, figure: Comparison['figure']];
@@ -50,7 +52,9 @@ export function comparisonsOf(subjects: readonly Compared[]): Comparison[] {
  * alone if that is too many. With still more subjects, each is compared with the first.
  */
 function candidatesOf(subjects: readonly Compared[]): readonly Candidate[] {
-  const all = subjects.flatMap((a, at) => subjects.slice(at + 1).map((b) => [a, b] as const));
+  const all = subjects
+    .flatMap((a, at) => subjects.slice(at + 1).map((b) => [a, b] as const))
+    .filter(([a, b]) => a.keptCluster === b.keptCluster);
   const withFirst = all.filter(([a]) => a === subjects[0]);
   const by = (pairs: typeof all, metrics: readonly Comparison['figure'][]): Candidate[] =>
     pairs.flatMap(([a, b]) => metrics.map((figure) => [a, b, figure] as const));

@@ -46,7 +46,7 @@ Examples:
   npm run bench -- --compare raft,leader-follower,quorum,eventual
   npm run bench -- my-program --sim
   npm run bench -- my-program --model eventual
-  npm run bench -- --system etcd --sweep reads=linearizable,serializable
+  npm run bench -- --system redis --latency 10ms --guarantee none
   npm run bench -- --sim --fail-if 'p99>50ms' --fail-if 'fresh@10ms<99.9%'
 
 Exit codes:
@@ -72,7 +72,7 @@ export function benchCommand(): Command {
         'try several values, such as r=1,3 or r=1..3; several sweeps try every combination',
       ).argParser(repeated),
       flag('latency', {
-        byDefault: `${defaultNetwork}, measured at LinkedIn; ${programNetwork} for your program with --sim`,
+        byDefault: `${defaultNetwork}, measured at LinkedIn; ${programNetwork} for --system, and for your program with --sim`,
       }),
       new Option('--sim', 'only in virtual time: fast and deterministic'),
       new Option('--real', 'only on real processes'),

@@ -5,6 +5,7 @@ import { roundedMs } from '../../../reports/bench/regionView.ts';
 import { bare, failuresOf } from '../../../reports/bench/shortTable.ts';
 import { kinds, msAt, responseOf, tailOf } from '../../../reports/bench/tail.ts';
 import type { BenchView, SubjectView } from '../../../reports/bench/view.ts';
+import { failureWords } from '../../../reports/bench/words/failure.ts';
 import { sourceWords, tableWords } from '../../../reports/bench/words/table.ts';
 import { availabilityText } from '../../../reports/data/availability.ts';
 import { aligned, share } from '../../../reports/data/format.ts';
@@ -89,6 +90,7 @@ function observedFigures(view: BenchView, mode: Mode): readonly Figure[] {
   return [
     ...latencies,
     [headings.fresh, fresh],
+    [failureWords[language].lostWrites, ({ measured }) => measured?.lostWrites?.lost?.toString() ?? null],
     failed,
     [headings.mayBeDown, (one) => (one.tolerance ? null : (failuresOf(one)?.toString() ?? null))],
   ];

@@ -2,6 +2,7 @@
 import { survivalOf, type Survival } from '../../decision/profile.ts';
 import { describePlacement } from '../../../reports/bench/deploymentText.ts';
 import { failedShare, measuredMeanMs, protocolOf, wasLinearizable } from '../../decision/findings.ts';
+import { describeLost, describeOutage } from '../../../reports/bench/failureOutcome.ts';
 import { roundedMs } from '../../../reports/bench/regionView.ts';
 import { describeRegionLoss, standingsOf, type Standing } from '../../../reports/bench/standings.ts';
 import { type BenchView, type SubjectView } from '../../../reports/bench/view.ts';
@@ -95,6 +96,24 @@ function withFailed(
   ]);
 }
 
+/** Adds lost writes and the outage. They take the place of the computed figures, if no row has any. */
+function withLostWrites(
+  columns: readonly Column[],
+  shown: readonly Standing[],
+  language: Language,
+): readonly Column[] {
+  const words = benchWords[language];
+  if (!shown.some(({ subject }) => subject.measured?.lostWrites)) return columns;
+  const lost: Column = [words.lost, ({ subject }) => describeLost(subject.measured?.lostWrites, language)];
+  if (shown.some(({ subject }) => subject.tolerance)) return columns.toSpliced(-1, 0, lost);
+  const outage: Column = [
+    words.outage,
+    ({ subject }) => describeOutage(subject.measured?.lostWrites, language),
+  ];
+  const computed = [words.disks, words.available, words.regionLost];
+  return columns.filter(([heading]) => !computed.includes(heading)).toSpliced(-1, 0, outage, lost);
+}
+
 export function overviewLines(view: BenchView): readonly string[] {
   const { language, results } = view;
   const words = benchWords[language];
@@ -115,6 +134,7 @@ export function overviewLines(view: BenchView): readonly string[] {
     ...(rows.some(({ subject }) => isMeasured(survivalIn(subject)))
       ? [words.notComputed(words.sources[view.mode])]
       : []),
+    ...(rows.some(({ subject }) => subject.measured?.lostWrites) ? [words.aboutLost] : []),
     ...(planes.length > 0 ? [words.aboutGrids] : []),
     ...(reference && results.search === undefined ? [words.reference(reference.protocol)] : []),
     ...(protocols.has('one-round') ? [words.aboutOneRound] : []),
@@ -161,16 +181,18 @@ function tableOf(
     const inOrder = [...shown].sort((a, b) => subjects.indexOf(a.subject) - subjects.indexOf(b.subject));
     const isCompared = referenceIn({ subjects }) !== undefined;
     const source = words.sources[mode];
-    const title = isCompared ? words.comparedOverview(source) : words.overview(source, source);
+    const hasComputed = !isCompared && shown.some(({ subject }) => subject.tolerance);
+    const title = !hasComputed ? words.comparedOverview(source) : words.overview(source, source);
     const columns = isCompared ? comparedColumnsIn(language) : localColumnsIn(language);
     return [
       ...wrapped(title, columnsMax).split('\n'),
-      ...rowsOf(inOrder, withFailed(columns, shown, language)).flat(),
+      ...rowsOf(inOrder, withFailed(withLostWrites(columns, shown, language), shown, language)).flat(),
     ];
   }
-  const [head, ...rows] = figuresOf(shown, withFailed(regionalColumnsIn(language), shown, language)).map(
-    (line) => `    ${line}`,
-  );
+  const [head, ...rows] = figuresOf(
+    shown,
+    withFailed(withLostWrites(regionalColumnsIn(language), shown, language), shown, language),
+  ).map((line) => `    ${line}`);
   const placed = shown.flatMap(({ subject }, at) => {
     const title = wrapped(
       `${subject.name}: ${describePlacement(subject.results.subject, language)}`,

@@ -48,8 +48,9 @@ for name in time_wait close last_ack; do
 done 2>/dev/null
 echo 1 2>/dev/null >../netfilter/nf_conntrack_tcp_be_liberal || true`;
 
-/** Script for the harness's namespace. Nodes can reach each other and nothing else. */
-export const harnessScript = `ip route add local ${ranges.standIns} dev lo
+/** Script for the harness's namespace. Nodes can reach each other and nothing else. It replaces the rules of an earlier cluster. */
+export const harnessScript = `ip route replace local ${ranges.standIns} dev lo
+${nft('add table inet ordeal', 'delete table inet ordeal')}
 ${nft(`table inet ordeal {
   map clients { type inet_service : ipv4_addr . inet_service; }
   set hidden { type ipv4_addr . ipv4_addr; }

@@ -7,7 +7,9 @@ import { addressOf, harnessAddress, pairRange, ranges } from './addressPlan.ts';
 
 /** Script for the harness's namespace: creates a veth pair whose other end is in the namespace of `processId`. */
 export function hostVeth(node: NodeId, processId: number): string {
-  return `ip -batch - <<'END'
+  // The namespace of an earlier cluster's node, and so its pair, lasts until its sockets have timed out.
+  return `ip link delete ${node} 2>/dev/null || true
+ip -batch - <<'END'
 link add ${node} type veth peer name eth0 netns ${processId}
 address add ${harnessAddress} peer ${addressOf(node)} dev ${node}
 link set ${node} up

@@ -301,6 +301,8 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly clients?: NoInfer<Role>;
   /** Options for `--set`, each with its allowed values. The first value is the default. */
   readonly options?: Readonly<Record<Option, readonly string[]>>;
+  /** The options whose values `bench` compares by default, in every combination. */
+  readonly compare?: readonly NoInfer<Option>[];
   /** Default: partition, kill and pause; none for a running cluster without `hosts`. */
   readonly faults?: readonly (FaultName | BuiltInFault<NoInfer<Role>> | CustomFault<NoInfer<Role>, Node>)[];
   /**

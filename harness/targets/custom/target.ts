@@ -41,7 +41,7 @@ function targetOf(loaded: Loaded, given: string, settings: RunSettings): SystemU
 }
 
 export function guardedSystem(system: Database): Database {
-  const planning = guarded(system, ['claim', 'judged', 'refuses', 'nodesWith'], asUsageError);
+  const planning = guarded(system, ['claim', 'judged', 'refuses', 'nodesWith', 'compare'], asUsageError);
   return {
     ...guardedClient(system),
     ...guardedServer(system),

@@ -215,6 +215,7 @@ function summaryOf(
     ...((serving === undefined || serving.database !== undefined) && { nodesWith: () => nodes }),
     programs: roles.flatMap(({ server }) => server.programs),
     options: optionsOf(test),
+    compare: () => Object.fromEntries((test.compare ?? []).map((option) => [option, test.options![option]!])),
     workloads: [
       test.workload === undefined ? customWorkloadName : choose('workload', workloads, test.workload).name,
     ],

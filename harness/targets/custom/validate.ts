@@ -66,6 +66,7 @@ const system: Shape<Database> = {
   nodesDefault: 'integer',
   nodesWith: 'function',
   options: 'array',
+  compare: 'function',
   refuses: 'function',
   judged: 'function',
   immune: 'object',
@@ -83,6 +84,7 @@ const test = {
   clients: 'string',
   ...client,
   options: 'object',
+  compare: 'array',
   faults: 'array',
   checkers: 'object',
   state: 'function',
@@ -189,6 +191,9 @@ export function validateTest(definition: Fields): Findings {
   for (const [name, values] of Object.entries(options as Fields))
     if (!Array.isArray(values) || values.length === 0 || values.some((value) => typeof value !== 'string'))
       problems.push(`options.${name} must be an array of strings; the first is the default`);
+  for (const name of (definition['compare'] ?? []) as readonly string[])
+    if (!Object.hasOwn(options as Fields, name))
+      problems.push(`compare names ${JSON.stringify(name)}, which is not one of the test's options`);
   checkNodes(nodes as Fields, findings);
   checkHosts(definition, findings);
   checkClients(nodes as Fields, definition['clients'] as string | undefined, findings);

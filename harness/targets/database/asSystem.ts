@@ -13,6 +13,7 @@ export interface DatabaseSummary extends Pick<
   | 'nodesDefault'
   | 'nodesWith'
   | 'options'
+  | 'compare'
   | 'refuses'
   | 'workloads'
   | 'claim'

@@ -19,6 +19,8 @@ export interface Database<Connection = unknown> {
   nodesWith?(options: OptionValues): number;
   /** Options for `--set name=value`. */
   readonly options?: readonly Exclude<OptionSpec, { type: 'text' }>[];
+  /** The values of options that `bench` compares by default, in every combination. */
+  readonly compare?: (nodes: number) => Readonly<Record<string, readonly (string | number)[]>>;
   /** Why these options are invalid for this cluster size; null if they are valid. */
   refuses?(options: OptionValues, nodes: number): string | null;
   /** The main workloads; the first is the default. Any other workload that `operations` covers can also be run. */

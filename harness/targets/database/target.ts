@@ -64,6 +64,7 @@ export function summaryTarget(
     startupMs: Math.max(timings.performTimeoutMs, timings.finalReadsTimeoutMs),
     profile: (options) => apiProfileOf(model, options),
     requiredNodes: (options) => database.nodesWith?.(options),
+    compared: database.compare,
     claimFor: (options, workload) => database.claim(options, workload),
     defaultGuarantee: (options, workload) => database.judged?.(workload, options) ?? null,
     describe: (options, workload) => ({

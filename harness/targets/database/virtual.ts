@@ -48,6 +48,8 @@ export async function virtualDatabaseTarget(
   });
   return {
     ...inVirtualTime(target, settings, { ...program, build: shareScratch }),
+    // Such a database has no standbys in virtual time, and so no quorums.
+    ...('initialize' in database && { compared: undefined }),
     runnerOptions(config) {
       const options = target.runnerOptions?.(config);
       return { ...options, timings: { ...options?.timings, leaderPollMs } };

@@ -72,7 +72,7 @@ export function answerOf(data: DecisionData, language: Language, requirements = 
     ),
     basis: describeBasis(best, data.mode, language),
     notes: [
-      words.required(describeRequirements(requirements, profiles, language)),
+      words.required(describeRequirements(requirements, [best], language)),
       ...describeRisks(best, requirements, language),
       ...(faster ? [describeNextFaster(best, faster, requirements, language)] : []),
     ],
@@ -173,6 +173,8 @@ function describeSurvivalWanted(
   const isComputed = profiles.some(({ tolerance }) => tolerance !== null);
   if (lostDisks === 'as-failures' && failures > 0 && isComputed) return [words.surviveNodes(failures)];
   const parts = failures > 0 ? [words.keepServing(failures)] : [];
+  const isCounted = profiles.some(({ lostWrites }) => lostWrites !== undefined);
+  if (lostDisks === 'as-failures' && failures > 0 && isCounted) parts.push(words.loseNoWrite);
   if (lostDisks !== 'as-failures' && lostDisks > 0) parts.push(words.keepWrites(lostDisks));
   return parts;
 }

@@ -8,7 +8,7 @@ import { modeNames, type BenchView, type SubjectView } from '../view.ts';
 import type { Language } from '../../../harness/contract/language.ts';
 import { answerWords } from '../words/answer.ts';
 import { describeLatency, type Answer } from './answer.ts';
-import { decisionOf, hasErrors } from './data.ts';
+import { decisionOf, hasErrors, indistinguishable } from './data.ts';
 import { ranked } from '../../../harness/decision/ranking.ts';
 import type { Requirements } from '../../../harness/decision/requirements.ts';
 import { loadFor } from '../../../harness/decision/findings.ts';
@@ -42,6 +42,7 @@ export function caveatsOf(view: BenchView, answer: Answer, requirements: Require
     caveats.push(words.withoutCpuTime, aboutDelays(view));
   if (subjects.some(({ results }) => results.isRealProgram) && hasSlowWrites(view.results.network))
     caveats.push(words.delaysByMethod(view.results.network.name));
+  if (view.results.network.name === 'loopback') caveats.push(words.withoutNamespaces);
   if (view.results.isGridPruned) caveats.push(words.prunedGrid);
   return caveats;
 }
@@ -99,19 +100,6 @@ export function lacksEvidence(
   if (staleness === 'linearizable') return isLinearizable(results) === 'unknown';
   if (staleness !== 'any') return isFresh(results, staleness) === 'unknown';
   return guarantee !== 'none' && keeps(results, guarantee) === 'unknown';
-}
-
-/** On real processes, two measurements may differ by chance. */
-function indistinguishable(
-  { mode, subjects, results }: BenchView,
-  best: SubjectView,
-): readonly SubjectView[] {
-  if (mode !== 'real') return [];
-  return subjects.filter((other) => {
-    const names = [best.results.subject.name, other.results.subject.name];
-    const tests = results.comparisons.filter(({ a, b }) => a !== b && names.includes(a) && names.includes(b));
-    return tests.length > 0 && !tests.some(({ isSignificant }) => isSignificant);
-  });
 }
 
 /** Elections put a leader in any region, and a benchmark has too few runs to average that out. */

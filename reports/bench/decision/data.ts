@@ -7,13 +7,17 @@ import type { DecisionData } from './answer.ts';
 import { copiesOf, profileOf, type Profile } from '../../../harness/decision/profile.ts';
 import { withDefaults } from '../../../harness/decision/requirements.ts';
 
-export function decisionOf({ results, subjects, language, mode, size }: BenchView): DecisionData {
+export function decisionOf(view: BenchView): DecisionData {
+  const { results, subjects, language, mode, size } = view;
   const [load] = subjects.flatMap((subject) => subject.load ?? []);
   const profiles = subjects
     .filter((subject) => !subject.isBroken && !hasErrors(subject))
-    .flatMap(({ name, results, measured }) => {
+    .flatMap((subject) => {
+      const { name, results, measured } = subject;
       const profile = measured && profileOf(name, results, measured);
-      return profile ? [{ ...profile, geography: describeDeployment(results, language) }] : [];
+      if (!profile) return [];
+      const alike = indistinguishable(view, subject).map((other) => other.name);
+      return [{ ...profile, geography: describeDeployment(results, language), indistinguishable: alike }];
     })
     .map(withVisibleText);
   const given = {
@@ -47,4 +51,17 @@ function withVisibleText({ staleBecause, tolerance, ...profile }: Profile): Prof
     staleBecause: staleBecause === null ? null : visible(staleBecause, 200),
     tolerance: tolerance && { ...tolerance, ...(regions && { regions }) },
   };
+}
+
+/** On real processes, two measurements may differ by chance. */
+export function indistinguishable(
+  { mode, subjects, results }: BenchView,
+  best: SubjectView,
+): readonly SubjectView[] {
+  if (mode !== 'real') return [];
+  return subjects.filter((other) => {
+    const names = [best.results.subject.name, other.results.subject.name];
+    const tests = results.comparisons.filter(({ a, b }) => a !== b && names.includes(a) && names.includes(b));
+    return tests.length > 0 && !tests.some(({ isSignificant }) => isSignificant);
+  });
 }

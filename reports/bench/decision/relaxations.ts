@@ -5,6 +5,7 @@ import type { Profile } from '../../../harness/decision/profile.ts';
 import { relaxations } from '../../../harness/decision/ranking.ts';
 import {
   downOf,
+  mayLoseWrites,
   meanMsOf,
   regionsSurvived,
   type Need,
@@ -12,7 +13,7 @@ import {
 } from '../../../harness/decision/requirements.ts';
 import { availabilityText } from '../../data/availability.ts';
 import { listed, milliseconds } from '../../data/format.ts';
-import { describeDurability } from './tradeOffs.ts';
+import { describeDurability, describeLostWrites } from './tradeOffs.ts';
 
 /** Completes `If you accept …`, for a profile that falls short. */
 type Concession = (profile: Profile, requirements: Requirements) => string;
@@ -32,7 +33,10 @@ function concessionsIn(language: Language): Partial<Record<Need['name'], Concess
         ? words.acceptUnknownAvailability
         : words.acceptAvailability(availabilityText(down, language));
     },
-    lostDisks: ({ tolerance }) => {
+    lostDisks: (profile) => {
+      const { tolerance, lostWrites } = profile;
+      if (lostWrites?.lost) return words.acceptLostWrites(lostWrites.lost);
+      if (mayLoseWrites(profile)) return words.acceptUntestedLoss;
       if (tolerance === null) return words.acceptUnknownDurability;
       if (tolerance.crashLosesWrites) return words.acceptCrash;
       return words.acceptLostDisks(tolerance.lostDisks + 1);
@@ -61,6 +65,7 @@ export function describeRelaxations(
     return [
       answerWords[language].ifYouAccept(listed(accepted, language), name),
       ...(profile.geography ?? []).slice(0, 1),
+      ...(relaxes('lostDisks') || !mayLoseWrites(profile) ? [] : describeLostWrites(profile, language)),
       ...(tolerance?.lostDisks === 0 && !relaxes('lostDisks')
         ? [describeDurability(tolerance, language)]
         : []),

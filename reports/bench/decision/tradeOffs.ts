@@ -9,6 +9,7 @@ import type { Profile } from '../../../harness/decision/profile.ts';
 import type { PricedProfile } from '../../../harness/decision/ranking.ts';
 import {
   downOf,
+  mayLoseWrites,
   regionsSurvived,
   survivesAnyRegion,
   unmetNeeds,
@@ -25,6 +26,8 @@ export function describeRisks(
   const words = riskWords[language];
   const { geography = [], failures, interruptionMs, staleBecause, freshAtOnce } = best;
   const notes = [...geography, describeSurvival(best, requirements, language).join(' ')];
+  // What follows from the protocol needs no count to confirm it.
+  if (best.tolerance === null || mayLoseWrites(best)) notes.push(...describeLostWrites(best, language));
   if (best.hasWallClocks) notes.push(words.wallClocks);
   if (failures > 0 && interruptionMs >= interruptionMinMs)
     notes.push(words.interrupted(milliseconds(interruptionMs, language)));
@@ -33,6 +36,13 @@ export function describeRisks(
     notes.push(words.mayBeStale(staleBecause, evidence));
   }
   return notes;
+}
+
+export function describeLostWrites({ lostWrites }: Profile, language: Language): readonly string[] {
+  const words = riskWords[language];
+  if (lostWrites === undefined) return [];
+  const { lost, acknowledged } = lostWrites;
+  return [lost === null ? words.lossUntested : words.lostInPartition(lost, acknowledged)];
 }
 
 export function describeStaleness(staleness: Staleness, language: Language): string {
@@ -109,7 +119,8 @@ function lossesIn(language: Language): Partial<Record<Need['name'], Loss>> {
       const down = words.nodesDown(failures + 1);
       return tolerance ? words.stopWith(down) : words.notKnownToServe(down);
     },
-    lostDisks: ({ tolerance }) => {
+    lostDisks: ({ tolerance, lostWrites }) => {
+      if (lostWrites?.lost) return words.loseInPartition;
       if (tolerance === null) return words.haveUnknownDurability;
       if (tolerance.crashLosesWrites) return words.loseWithCrash;
       return words.loseWithDisks(tolerance.lostDisks + 1);

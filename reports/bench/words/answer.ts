@@ -35,12 +35,13 @@ const english = {
   takeAtMostOnAverage: (time: string) => `take at most ${time} on average`,
   keepClaim: 'keep its own claim',
   surviveNodes: (failures: number) =>
-    `survive ${plural(failures, 'node failure')} (keep serving, and lose no acknowledged write)`,
+    `survive ${plural(failures, 'node failure')} (keep serving, and keep a copy of each write)`,
+  loseNoWrite: 'lose no acknowledged write in a partition',
   keepServing: (failures: number) => `keep serving with ${plural(failures, 'node')} down`,
-  keepWrites: (lostDisks: number) => `keep acknowledged writes after ${plural(lostDisks, 'lost disk')}`,
+  keepWrites: (lostDisks: number) => `keep a copy of each write after ${plural(lostDisks, 'lost disk')}`,
   leftOutBroken: 'Left out for violating the claimed guarantee',
   leftOutFailing: 'Left out because operations failed without any fault',
-  undecided: 'Not enough evidence for',
+  undecided: 'Not tested, or not enough evidence',
   ledByChance: 'The seed picks the leader’s region, so compare several seeds for',
   missing: (missing: number, subjects: number) =>
     `${missing} of ${subjects} configurations were not measured or did not respond.`,
@@ -53,6 +54,10 @@ const english = {
     `On ${network}, a POST, PUT, PATCH or DELETE between a program’s nodes takes as long as a disk write, even if it only reads. With --latency exponential:2ms, all messages get the same delays.`,
   prunedGrid:
     'Only the quorum sizes that could be recommended for these requirements were simulated. --sweep measures others.',
+  notForFreshness:
+    'Not determined: the grid has only the sizes that could meet the first requirements. --sweep measures others.',
+  withoutNamespaces:
+    'Its nodes did not run in network namespaces, so Ordeal could neither delay nor cut their links. Lost writes and guarantees under partitions are not tested, and on one machine neither is staleness or the cost of waiting for replicas.',
   busy: 'The machine was busy during the benchmark, so another run may give a different result.',
   noClaim: 'It claims no guarantee.',
   failedShare: (share: string, mode: string) => `${share} of its operations failed ${mode}.`,
@@ -67,6 +72,8 @@ const english = {
   acceptUnknownAvailability: 'an unknown availability',
   acceptAvailability: (availability: string) => `an availability of ${availability}`,
   acceptUnknownDurability: 'an unknown durability',
+  acceptLostWrites: (lost: number) => `that a partition lost ${plural(lost, 'acknowledged write')}`,
+  acceptUntestedLoss: 'that lost writes were not tested',
   acceptCrash: 'that a crash can lose a write',
   acceptLostDisks: (lostDisks: number) => `that ${plural(lostDisks, 'lost disk')} can lose a write`,
   acceptUnknownRegions: 'that it may depend on one region',
@@ -112,13 +119,14 @@ export const answerWords: ByLanguage<typeof english> = {
     takeAtMostOnAverage: (time) => `tardar como máximo ${time} de media`,
     keepClaim: 'cumplir lo que promete',
     surviveNodes: (failures) =>
-      `sobrevivir al fallo de ${pluralEs(failures, 'nodo')} (seguir atendiendo y no perder ninguna escritura confirmada)`,
+      `sobrevivir al fallo de ${pluralEs(failures, 'nodo')} (seguir atendiendo y conservar una copia de cada escritura)`,
+    loseNoWrite: 'no perder ninguna escritura confirmada en una partición',
     keepServing: (failures) => `seguir atendiendo con ${pluralEs(failures, 'nodo caído', 'nodos caídos')}`,
     keepWrites: (lostDisks) =>
-      `conservar las escrituras confirmadas tras perder ${pluralEs(lostDisks, 'disco')}`,
+      `conservar una copia de cada escritura tras perder ${pluralEs(lostDisks, 'disco')}`,
     leftOutBroken: 'Se descartan por violar la garantía prometida',
     leftOutFailing: 'Se descartan porque fallaron operaciones sin ningún fallo inyectado',
-    undecided: 'No hay evidencia suficiente para',
+    undecided: 'Sin probar, o sin evidencia suficiente',
     ledByChance: 'La semilla elige la región del líder, así que compara varias semillas para',
     missing: (missing, subjects) => `Configuraciones sin medir o sin respuesta: ${missing} de ${subjects}.`,
     withoutCpuTime:
@@ -130,6 +138,10 @@ export const answerWords: ByLanguage<typeof english> = {
       `En ${network}, un POST, PUT, PATCH o DELETE entre los nodos de un programa tarda lo que una escritura en disco, aunque solo lea. Con --latency exponential:2ms, todos los mensajes tienen los mismos retardos.`,
     prunedGrid:
       'Solo se simularon los tamaños de quórum que podrían recomendarse con estos requisitos. --sweep mide otros.',
+    notForFreshness:
+      'Sin determinar: solo se simularon los tamaños que podrían cumplir los primeros requisitos. --sweep mide otros.',
+    withoutNamespaces:
+      'Sus nodos no se ejecutaron en espacios de nombres de red, así que Ordeal no pudo retrasar ni cortar sus enlaces. No se prueban las escrituras perdidas ni las garantías con particiones y, en una sola máquina, tampoco las lecturas obsoletas ni el coste de esperar a las réplicas.',
     busy: 'La máquina estuvo ocupada durante la medición, así que otra ejecución puede dar un resultado distinto.',
     noClaim: 'No promete ninguna garantía.',
     failedShare: (share, mode) => `El ${share} de sus operaciones falló ${mode}.`,
@@ -144,6 +156,9 @@ export const answerWords: ByLanguage<typeof english> = {
     acceptUnknownAvailability: 'una disponibilidad desconocida',
     acceptAvailability: (availability) => `una disponibilidad del ${availability}`,
     acceptUnknownDurability: 'una durabilidad desconocida',
+    acceptLostWrites: (lost) =>
+      `que una partición perdió ${pluralEs(lost, 'escritura confirmada', 'escrituras confirmadas')}`,
+    acceptUntestedLoss: 'que no se probó la pérdida de escrituras',
     acceptCrash: 'que una caída puede perder una escritura',
     acceptLostDisks: (lostDisks) => `que perder ${pluralEs(lostDisks, 'disco')} puede costar una escritura`,
     acceptUnknownRegions: 'que puede depender de una región',

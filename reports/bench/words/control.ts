@@ -36,7 +36,7 @@ const english = {
   aboutLatency:
     'The mean latency combines the read and write latencies according to your share of reads. A staleness of 10 ms means that 99.9 % of reads see a write that was acknowledged 10 ms earlier.',
   aboutAvailability:
-    'Availability is that of reads or of writes, whichever is lower. It assumes that nodes fail independently, and leaves out the time for failovers.',
+    'Availability is that of reads or of writes, whichever is lower. It assumes that nodes fail independently, for an hour at a time, and includes the time for failovers.',
   onlyMeasured: 'Only failures that were measured count.',
   guarantee: 'Guarantee',
   none: 'none',
@@ -86,7 +86,7 @@ export const controlWords: ByLanguage<typeof english> = {
     aboutLatency:
       'La latencia media combina las de lectura y escritura según tu proporción de lecturas. Una desactualización de 10 ms significa que el 99,9 % de las lecturas ve una escritura confirmada 10 ms antes.',
     aboutAvailability:
-      'La disponibilidad es la menor entre la de lecturas y la de escrituras. Supone que los nodos fallan de forma independiente, y no cuenta lo que tarda un cambio de líder.',
+      'La disponibilidad es la menor entre la de lecturas y la de escrituras. Supone que los nodos fallan de forma independiente, una hora cada vez, e incluye lo que tarda un cambio de líder.',
     onlyMeasured: 'Solo cuentan los fallos que se midieron.',
     guarantee: 'Garantía',
     none: 'ninguna',

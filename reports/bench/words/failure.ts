@@ -12,7 +12,7 @@ const english = {
   majoritySide: 'partition: majority side',
   title: 'Availability and durability',
   aboutComputed:
-    'These figures follow from each protocol. They assume that nodes fail independently and that clients can use any node, and do not include failovers or timeouts. A write survives if a copy of it remains after it was acknowledged: with 0 lost disks, it can die with its node.',
+    'These figures follow from each protocol. They assume that nodes fail independently and that clients can use any node. A node is down for an hour at a time, and each such hour of a leader costs one failover. A write survives if a copy of it remains after it was acknowledged: with 0 lost disks, it can die with its node.',
   aFollowerDown: 'a follower down',
   observed: 'Observed while a failure lasted',
   aboutObserved:
@@ -40,6 +40,15 @@ const english = {
   regionTable: 'the loss of a region (* acknowledged writes may be lost with it)',
   noNodes: 'no nodes',
   survives: 'survives',
+  costAndLoss: 'What each configuration costs and loses',
+  meanWrite: 'mean write',
+  staleReads: 'stale reads',
+  outage: 'outage',
+  lostWrites: 'lost writes',
+  notTested: 'not tested',
+  untilHealed: 'whole cut',
+  aboutLostWrites:
+    'The leader, or any node if there is none, was cut off until it was replaced. The outage lasted until the others acknowledged a write. A write is lost if it was acknowledged, and no node had it after the cut.',
 };
 
 export const failureWords: ByLanguage<typeof english> = {
@@ -55,7 +64,7 @@ export const failureWords: ByLanguage<typeof english> = {
     majoritySide: 'partición: lado mayoritario',
     title: 'Disponibilidad y durabilidad',
     aboutComputed:
-      'Estas cifras se deducen de cada protocolo. Suponen que los nodos fallan de forma independiente y que los clientes pueden usar cualquiera, y no incluyen cambios de líder ni tiempos de espera. Una escritura sobrevive si queda una copia tras confirmarse: con 0 discos perdidos, puede desaparecer con su nodo.',
+      'Estas cifras se deducen de cada protocolo. Suponen que los nodos fallan de forma independiente y que los clientes pueden usar cualquiera. Un nodo cae una hora cada vez, y cada caída del líder cuesta un relevo. Una escritura sobrevive si queda una copia tras confirmarse: con 0 discos perdidos, puede desaparecer con su nodo.',
     aFollowerDown: 'un seguidor caído',
     observed: 'Observado mientras duró un fallo',
     aboutObserved:
@@ -84,5 +93,14 @@ export const failureWords: ByLanguage<typeof english> = {
     regionTable: 'la pérdida de una región (* con ella pueden perderse escrituras confirmadas)',
     noNodes: 'sin nodos',
     survives: 'sobrevive',
+    costAndLoss: 'Lo que cuesta y pierde cada configuración',
+    meanWrite: 'escritura media',
+    staleReads: 'lecturas obsoletas',
+    outage: 'interrupción',
+    lostWrites: 'escrituras perdidas',
+    notTested: 'sin probar',
+    untilHealed: 'todo el corte',
+    aboutLostWrites:
+      'Se aisló al líder, o a un nodo cualquiera si no lo hay, hasta que fue relevado. La interrupción duró hasta que los demás confirmaron una escritura. Una escritura se pierde si se confirmó y ningún nodo la tenía tras el corte.',
   },
 };

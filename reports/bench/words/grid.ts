@@ -9,7 +9,7 @@ const english = {
   twoRounds: 'Two round trips (ABD): the price of linearizability',
   aboutOneRound:
     'A read waits for r replicas and a write for w, so a quorum that is small on one side must be large on the other to keep reads fresh.',
-  readOneBuys: (n: number) => `r=1 w=${n} buys`,
+  readOneBuys: (n: number) => `With ${n} replicas, r=1 w=${n} buys`,
   fasterReads: (readOne: string, balanced: string) =>
     `fresh reads in ${readOne}, against ${balanced} with majorities.`,
   cost: 'The cost:',
@@ -60,7 +60,7 @@ export const gridWords: ByLanguage<typeof english> = {
     twoRounds: 'Dos viajes de ida y vuelta (ABD): el precio de la linealizabilidad',
     aboutOneRound:
       'Una lectura espera a r réplicas y una escritura a w, así que si un quórum es pequeño, el otro debe ser grande para que las lecturas estén al día.',
-    readOneBuys: (n) => `r=1 w=${n} consigue`,
+    readOneBuys: (n) => `Con ${n} réplicas, r=1 w=${n} consigue`,
     fasterReads: (readOne, balanced) => `lecturas al día en ${readOne}, frente a ${balanced} con mayorías.`,
     cost: 'El precio:',
     slowerWrites: (readOne, balanced) => `las escrituras tardan ${readOne} en vez de ${balanced}`,

@@ -3,10 +3,16 @@ import type { ByLanguage } from '../../../harness/contract/language.ts';
 import { plural, pluralEs } from '../../data/format.ts';
 
 const english = {
-  wallClocks: 'Even without a failure, its wall-clock timestamps can discard an acknowledged write.',
+  wallClocks:
+    'Its wall-clock timestamps can let a write overwrite a later one, even without a failure. --guarantee no-lost-writes rules that out.',
+  lostInPartition: (lost: number, acknowledged: number) =>
+    `A partition lost ${lost} of its ${acknowledged} acknowledged writes.`,
+  lossUntested: 'Whether a partition loses acknowledged writes was not tested.',
+  loseInPartition: 'lose acknowledged writes in a partition',
   interrupted: (time: string) => `A node failure interrupted it for ${time}.`,
   freshWithoutFaults: (share: string) => ` Without faults, ${share} saw a write at once.`,
-  mayBeStale: (because: string, evidence: string) => `Reads may be stale: ${because}.${evidence}`,
+  mayBeStale: (because: string, evidence: string) =>
+    `Reads may be stale${because && `: ${because}`}.${evidence}`,
   linearizable: 'linearizable',
   freshAtOnce: 'fresh at once',
   noKnownBound: 'no known bound',
@@ -51,10 +57,15 @@ export const riskWords: ByLanguage<typeof english> = {
   en: english,
   es: {
     wallClocks:
-      'Incluso sin fallos, sus marcas de tiempo de reloj físico pueden descartar una escritura confirmada.',
+      'Con sus marcas de tiempo de reloj físico, una escritura puede sobrescribir otra posterior, incluso sin fallos. --guarantee no-lost-writes lo descarta.',
+    lostInPartition: (lost, acknowledged) =>
+      `Una partición perdió ${lost} de sus ${acknowledged} escrituras confirmadas.`,
+    lossUntested: 'No se probó si una partición pierde escrituras confirmadas.',
+    loseInPartition: 'perdería escrituras confirmadas en una partición',
     interrupted: (time) => `El fallo de un nodo la interrumpió durante ${time}.`,
     freshWithoutFaults: (share) => ` Sin fallos, el ${share} vio una escritura de inmediato.`,
-    mayBeStale: (because, evidence) => `Las lecturas pueden estar desactualizadas: «${because}».${evidence}`,
+    mayBeStale: (because, evidence) =>
+      `Las lecturas pueden estar desactualizadas${because && `: «${because}»`}.${evidence}`,
     linearizable: 'linealizabilidad',
     freshAtOnce: 'lecturas al día de inmediato',
     noKnownBound: 'lecturas con cualquier retraso',

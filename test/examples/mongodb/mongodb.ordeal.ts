@@ -1,4 +1,5 @@
 // A MongoDB replica set. With `--set w=1`, a partitioned primary acknowledges writes that it later rolls back.
+// `ordeal bench` compares the write and read concerns.
 import { MongoClient, type Collection } from 'mongodb';
 import { defineTest, NotApplied } from 'ordeal';
 
@@ -10,18 +11,25 @@ interface Hello {
   readonly lastWrite?: { readonly opTime: { readonly t: number } };
 }
 
+interface Stored {
+  _id: string;
+  elements?: number[];
+  value?: unknown;
+}
+
 const hello = (client: MongoClient): Promise<Hello> =>
   client.db('admin').command({ hello: 1 }) as Promise<Hello>;
 
 /** A direct connection would also read from a secondary, so this redirects the client to the primary. */
-async function setsOnPrimary(client: MongoClient): Promise<Collection<{ _id: string; elements: number[] }>> {
+async function onPrimary(client: MongoClient): Promise<Collection<Stored>> {
   const { isWritablePrimary, primary } = await hello(client);
   if (!isWritablePrimary) throw new NotApplied('not the primary', primary);
-  return client.db('test').collection('sets');
+  return client.db('test').collection('keys');
 }
 
 export default defineTest({
-  options: { w: ['majority', '1'] },
+  options: { w: ['majority', '1'], readConcern: ['local', 'majority'] },
+  compare: ['w', 'readConcern'],
   nodes: {
     mongod: {
       count: 3,
@@ -36,7 +44,7 @@ export default defineTest({
   readySeconds: 60,
   connect: ({ address, options }) =>
     MongoClient.connect(
-      `mongodb://${address}/?w=${options.w}&directConnection=true&retryWrites=false&retryReads=false`,
+      `mongodb://${address}/?w=${options.w}&readConcernLevel=${options.readConcern}&directConnection=true&retryWrites=false&retryReads=false`,
     ),
   close: (client) => client.close(),
   async setup(client, { addresses }) {
@@ -59,13 +67,16 @@ export default defineTest({
   writeOrder: 'log',
   operations: {
     add: async (client, { key, element }) =>
-      (await setsOnPrimary(client)).updateOne(
+      (await onPrimary(client)).updateOne(
         { _id: key },
         { $addToSet: { elements: Number(element) } },
         { upsert: true },
       ),
-    elements: async (client, { key }) =>
-      (await (await setsOnPrimary(client)).findOne({ _id: key }))?.elements,
+    elements: async (client, { key }) => (await (await onPrimary(client)).findOne({ _id: key }))?.elements,
+    // A benchmark writes and reads single values.
+    write: async (client, { key, value }) =>
+      (await onPrimary(client)).updateOne({ _id: key }, { $set: { value } }, { upsert: true }),
+    read: async (client, { key }) => (await (await onPrimary(client)).findOne({ _id: key }))?.value ?? null,
   },
   faults: ['partition'],
 });

@@ -241,13 +241,16 @@ describe('benchmark recommendations', () => {
   it('say when evidence is lacking, and when nothing qualifies', () => {
     const none = 'No configuration is known to be linearizable and keep serving with 1 node down.';
     const open = subject('open', { readMs: 1, writeMs: 1, linearizable: 'unknown', valid: 'unknown' });
-    assert.match(linearizable(open, costly)?.details.join(' ') ?? '', /Not enough evidence for: open/);
+    assert.match(
+      linearizable(open, costly)?.details.join(' ') ?? '',
+      /Not tested, or not enough evidence: open/,
+    );
     assert.deepEqual(linearizable(open), {
       question: 'linearizable',
       subject: null,
       sentence: none,
       tradeOffs: ['To accept weaker consistency, use --guarantee with another level, or none.'],
-      details: ['Not enough evidence for: open.'],
+      details: ['Not tested, or not enough evidence: open.'],
     });
     assert.equal(linearizable(fast)?.sentence, none);
     const silent = { ...costly, ...(costly.sim && { sim: { ...costly.sim, loads: [] } }) };
@@ -266,7 +269,7 @@ describe('benchmark recommendations', () => {
     const few = { share: 1, low: 0.99, high: 1 };
     assert.deepEqual(
       fresh(subject('few', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few }))?.details,
-      ['Not enough evidence for: few.'],
+      ['Not tested, or not enough evidence: few.'],
     );
     const unmeasured = { subject: costly.subject, claim: costly.claim };
     assert.equal(linearizable(unmeasured)?.subject, null);
@@ -300,7 +303,7 @@ describe('benchmark recommendations', () => {
     assert.equal(found(0.99, 0.98, 0.995, 0.9999), 'dear');
     const undecided = (predicted: number): boolean => {
       const point = { share: 0.9985, low: 0.9967, high: 0.9993, predicted };
-      return /Not enough evidence/.test(
+      return /not enough evidence/.test(
         fresh(subject('a', { ...weak, fresh: point }), costly)?.details.join(' ') ?? '',
       );
     };

@@ -133,7 +133,8 @@ describe('the computed tolerance of a configuration', () => {
           { length: roster.all.length + 1 },
           (_, size) => sizes.filter((one) => one === size).length,
         );
-        assert.deepEqual(tolerance[kind], { failures: Math.min(...sizes) - 1, stoppingSets }, kind);
+        const { failoverMs: _, ...ofSets } = tolerance[kind];
+        assert.deepEqual(ofSets, { failures: Math.min(...sizes) - 1, stoppingSets }, kind);
       }
     });
 
@@ -226,7 +227,8 @@ describe('the computed tolerance of a configuration', () => {
       [7, 3.417e-7],
       [25, 4.649e-20],
     ] as const) {
-      const found = unavailability(known(`raft ${nodes}`).tolerance.write, 0.01);
+      const { failoverMs: _, ...ofSets } = known(`raft ${nodes}`).tolerance.write;
+      const found = unavailability(ofSets, 0.01);
       assert(Math.abs(found / down - 1) < 1e-3, `${nodes} nodes: ${found}`);
     }
   });

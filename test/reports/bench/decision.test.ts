@@ -111,7 +111,7 @@ describe('choosing a configuration', () => {
 describe('the trade-offs of a choice', () => {
   it('warn that wall clocks lose writes, however many disks hold them', () => {
     const warns = bothGrids().answers.map(({ tradeOffs }) =>
-      /can discard an acknowledged write/.test(String(tradeOffs)),
+      /can let a write overwrite a later one/.test(String(tradeOffs)),
     );
     assert.deepEqual(warns, [false, true]);
   });
@@ -119,7 +119,7 @@ describe('the trade-offs of a choice', () => {
   it('state the requirements, its risks, and what the next faster choice gives up', () => {
     const initial = { ...strict, failures: 2, lostDisks: 'as-failures' } as const;
     assert.deepEqual(answerOf({ profiles: all, initial }, 'en').notes, [
-      'Required: be linearizable and survive 2 node failures (keep serving, and lose no acknowledged write).',
+      'Required: be linearizable and survive 2 node failures (keep serving, and keep a copy of each write).',
       'It survives 2 node failures; 3 can stop it. It takes 3 lost disks to lose an acknowledged write. ' +
         'If each node is down 1 % of the time, it is available 99.99901 % of the time: down 5.2 min a year.',
       'The next faster, n=3 r=2 w=2, would save 6 ms, but stop with 2 nodes down, lose writes with 2 lost disks and be down 2.6 h a year.',

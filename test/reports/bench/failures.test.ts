@@ -44,16 +44,17 @@ describe('availability for people', () => {
     assert.match(results.repro, /--failure-probability 0\.1 /);
     assert.match(
       summaryOf(results),
-      /down 10 % of the time.*\n.*\n +raft +1 +97\.2 % +10 days +1 +97\.2 % +10 days +1$/m,
+      /down 10 % of the time.*\n.*\n +raft +1 +97\.1 % +10 days +1 +97\.1 % +10 days +1$/m,
     );
-    assert.match(renderBench(results, {}), /<td>97\.2 %<\/td><td>10 days<\/td>/);
+    assert.match(renderBench(results, {}), /<td>97\.1 %<\/td><td>10 days<\/td>/);
     const [head = [], row = []] = benchCsv(results)
       .split('\r\n')
       .map((line) => line.split(','));
     const cells = ['writes: failures tolerated', 'writes: unavailability', 'lost disks survived'];
     assert.deepEqual(
       cells.map((name) => row[head.indexOf(name)]),
-      ['1', '0.028', '1'],
+      // 2.8 % without a majority, and a failover of 600 ms for each hour that the leader is down.
+      ['1', '0.0280167', '1'],
     );
   });
 

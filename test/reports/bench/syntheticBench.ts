@@ -178,6 +178,7 @@ function measuredOf(prng: Prng, shape: Shape, mode: 'sim' | 'real'): Measured {
     capacity: capacityOf(load, 9000 / (shape.r + 2 * shape.w) + (mode === 'sim' ? 2000 : 0)),
     staleness: stalenessOf(prng, shape, mode === 'sim' ? 1200 : 400),
     failures: mode === 'sim' ? failuresOf(shape) : [],
+    lostWrites: { lost: shape.w === 1 ? 12 : 0, acknowledged: 140, outageMs: 5 * shape.w },
     verdict: strict
       ? { valid: true, linearizable: true, runs: 20 }
       : {

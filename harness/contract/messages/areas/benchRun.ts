@@ -175,6 +175,23 @@ export const benchRunMessages = {
     es: ({ graceSeconds, runsAt, faults }) =>
       `dentro de ${graceSeconds} s, bench someterá a plena carga el clúster en marcha en ${runsAt}${faults}. Pulsa Ctrl-C para cancelar`,
   }),
+  'bench-counting-lost-writes': entry<Texts<'name'>>({
+    en: ({ name }) => `${name}: counting lost writes`,
+    es: ({ name }) => `${name}: contando las escrituras perdidas`,
+  }),
+  'bench-lost-writes': entry<Texts<'lost' | 'acknowledged'>>({
+    en: ({ lost, acknowledged }) => `a partition lost ${lost} of ${acknowledged} acknowledged writes`,
+    es: ({ lost, acknowledged }) => `una partición perdió ${lost} de ${acknowledged} escrituras confirmadas`,
+  }),
+  'bench-loss-not-tested': entry({
+    en: () => 'not tested: no partition showed whether acknowledged writes outlive a change of leader',
+    es: () =>
+      'sin probar: ninguna partición mostró si las escrituras confirmadas sobreviven a un cambio de líder',
+  }),
+  'bench-fault-not-tested': entry<Texts<'fault'>>({
+    en: ({ fault }) => `not tested: the fault ${fault} could break the guarantee, and never took effect`,
+    es: ({ fault }) => `sin probar: el fallo ${fault} podría romper la garantía, y nunca surtió efecto`,
+  }),
   'bench-stale-probes': entry<Texts<'stale' | 'reads' | 'afterMs'>>({
     en: ({ stale, reads, afterMs }) =>
       `${stale} of ${reads} reads were stale ${afterMs} ms after a write was acknowledged`,

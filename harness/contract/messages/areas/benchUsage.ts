@@ -220,9 +220,9 @@ export const benchUsageMessages = {
   }),
   'bench-system-with-others': entry<Texts<'other'>>({
     en: ({ other }) =>
-      `--system cannot be used with ${other}: Ordeal cannot add network delay to this system, so the results would not be comparable. Use --sweep to compare its own configurations`,
+      `--system cannot be used with ${other}: its clients and delays differ from those of other systems, so the results would not be comparable. Use --sweep to compare its own configurations`,
     es: ({ other }) =>
-      `--system no se puede usar con ${other}: Ordeal no puede añadir retardo de red a este sistema, así que los resultados no serían comparables. Usa --sweep para comparar sus propias configuraciones`,
+      `--system no se puede usar con ${other}: sus clientes y retardos difieren de los de otros sistemas, así que los resultados no serían comparables. Usa --sweep para comparar sus propias configuraciones`,
   }),
   'bench-model-and-compare': entry({
     en: () => '--model and --compare cannot be used together: list all models in --compare',

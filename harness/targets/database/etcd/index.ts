@@ -31,6 +31,7 @@ export const etcd: Database<Connection> = {
       meaning: 'lease duration of a lock, in seconds',
     },
   ],
+  compare: () => ({ reads: ['linearizable', 'serializable'] }),
   workloads: ['register', 'append', 'list-append', 'bank', 'lock'],
   claim: ({ reads }, workload) => {
     if (workload === 'lock')

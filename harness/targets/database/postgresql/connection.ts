@@ -131,6 +131,10 @@ interface ReplicationState {
   readonly leader: string | null;
   readonly timeline: number | null;
   readonly standbys: number;
+  /** On a standby: it has no primary to connect to, and receives nothing. */
+  readonly isDetached: boolean;
+  /** On a standby: how many bytes of the log it has. */
+  readonly received: number | null;
 }
 
 /** Every promotion starts a new timeline. */
@@ -139,7 +143,9 @@ select pg_is_in_recovery() as "isStandby",
   case when pg_is_in_recovery() then sender_host else host(inet_server_addr()) end as leader,
   case when pg_is_in_recovery() then received_tli
     else ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int end as timeline,
-  (select count(*)::int from pg_stat_replication where state = 'streaming' and application_name = $1) as standbys
+  (select count(*)::int from pg_stat_replication where state = 'streaming' and application_name = $1) as standbys,
+  current_setting('primary_conninfo') = '' and not exists (select from pg_stat_wal_receiver) as "isDetached",
+  (greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0')::float8 as received
 from (select 1) as one left join pg_stat_wal_receiver on status = 'streaming'`;
 
 export async function status(connection: Connection, { addresses }: DatabaseNode): Promise<Status> {

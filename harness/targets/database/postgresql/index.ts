@@ -1,4 +1,4 @@
-/** PostgreSQL: one server, or a primary with a standby. */
+/** PostgreSQL: one server, or a primary with standbys. */
 import type { Guarantee } from '../../../contract/guarantee.ts';
 import { message, withCoded, type Phrase } from '../../../contract/messages/index.ts';
 import type { OptionValues } from '../../../contract/system.ts';
@@ -8,6 +8,7 @@ import { operations, expectedGuarantees } from '../sql.ts';
 import { Connection, status } from './connection.ts';
 import { operate } from './failover.ts';
 import { command, initialize, port, prepare } from './server.ts';
+import { isAsynchronous, standbysOf, whyRefused } from './standbys.ts';
 
 /** Install locations for Debian, PostgreSQL's own RPMs, and Homebrew on ARM and Intel. */
 const folder = [
@@ -33,11 +34,11 @@ const levelOf = ({ isolation }: OptionValues): readonly [Guarantee, Phrase] =>
 
 export const postgresql: Database<Connection> & ServerNeeds = {
   name: 'postgresql',
-  summary: 'PostgreSQL: one server, or a primary with a standby and automatic failover',
+  summary: 'PostgreSQL: one server, or a primary with standbys and automatic failover',
   programs: programs.map((name) => ({ name, package: 'postgresql', folder })),
   port,
   nodesDefault: 1,
-  nodesWith: ({ standby }) => (standby === 'none' ? 1 : 2),
+  nodesWith: (options) => 1 + standbysOf(options).count,
   options: [
     {
       name: 'isolation',
@@ -53,17 +54,40 @@ export const postgresql: Database<Connection> & ServerNeeds = {
       default: 'none',
       meaning: 'add a standby server; if it is synchronous, commits wait for it',
     },
+    { name: 'standbys', type: 'number', min: 0, max: 8, default: 0, meaning: 'number of standby servers' },
+    {
+      name: 'any',
+      type: 'number',
+      min: 0,
+      max: 8,
+      default: 0,
+      meaning: 'number of standbys that each commit waits for (ANY in synchronous_standby_names)',
+    },
     {
       name: 'synchronousCommit',
       type: 'choice',
-      choices: ['on', 'off'],
+      choices: ['on', 'off', 'local', 'remote_write', 'remote_apply'],
       default: 'on',
-      meaning: 'commits wait until they are on disk (synchronous_commit)',
+      meaning: 'what a commit waits for (synchronous_commit)',
+    },
+    {
+      name: 'reads',
+      type: 'choice',
+      choices: ['primary', 'any'],
+      default: 'primary',
+      meaning: 'which nodes serve reads of one key; standbys may be stale',
     },
   ],
+  // Without fsync, `remote_write` costs what `on` does, and `local` and `off` what any=0 does.
+  compare: (nodes) => {
+    const standbys = nodes === 1 ? 2 : nodes - 1;
+    const any = Array.from({ length: standbys + 1 }, (_, count) => count);
+    return { standbys: [standbys], reads: ['any'], any, synchronousCommit: ['on', 'remote_apply'] };
+  },
+  refuses: whyRefused,
   workloads: ['list-append', 'rw-register', 'bank', 'register'],
-  claim: (options) => {
-    if (options['standby'] === 'asynchronous')
+  claim: (options, workload) => {
+    if (isAsynchronous(options))
       return {
         guarantees: [],
         writeOrder: 'log',
@@ -76,6 +100,13 @@ export const postgresql: Database<Connection> & ServerNeeds = {
         writeOrder: 'log',
         because: '“the most recent transactions may be lost if the database should crash”',
       };
+    if (workload === 'register' && standbysOf(options).any > 0)
+      return {
+        guarantees: ['no-lost-writes'],
+        writeOrder: 'log',
+        because:
+          'no commit is acknowledged “until the WAL data is known to be safely received by all the synchronous standbys”',
+      };
     const [level, because] = levelOf(options);
     return withCoded({ guarantees: [level], writeOrder: 'log', because });
   },
@@ -83,7 +114,7 @@ export const postgresql: Database<Connection> & ServerNeeds = {
     const level = expectedGuarantees[workload];
     if (level !== undefined) return level;
     const [isolationLevel] = levelOf(options);
-    const isLossy = options['standby'] === 'asynchronous' || options['synchronousCommit'] === 'off';
+    const isLossy = isAsynchronous(options) || options['synchronousCommit'] === 'off';
     // The bank workload cannot check levels weaker than snapshot isolation.
     if (workload === 'bank' && (isLossy || isolationLevel === 'read-committed')) return 'snapshot-isolation';
     return isLossy ? isolationLevel : null;
@@ -101,5 +132,11 @@ export const postgresql: Database<Connection> & ServerNeeds = {
   close: (connection) => connection.close(),
   isOpen: ({ isOpen }) => isOpen,
   status,
-  operations,
+  operations: {
+    ...operations,
+    read: (connection, action, node) =>
+      node.options['reads'] === 'any'
+        ? connection.read(action.key)
+        : operations.read!(connection, action, node),
+  },
 };

@@ -3,6 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuote } from '../../../text/shellQuote.ts';
 import type { DatabaseNode } from '../database.ts';
+import { standbysOf } from './standbys.ts';
 
 export const port = 5432;
 export const user = 'postgres';
@@ -89,6 +90,7 @@ export function command(node: DatabaseNode): readonly string[] {
 /** Timeouts are short, so that a short run has several failovers. */
 function settingsOf(node: DatabaseNode): Readonly<Record<string, string | number>> {
   const { address, clients, options, losesPower = false } = node;
+  const { any } = standbysOf(options);
   return {
     listen_addresses: address,
     unix_socket_directories: '',
@@ -101,7 +103,7 @@ function settingsOf(node: DatabaseNode): Readonly<Record<string, string | number
     wal_sender_timeout: '1s',
     wal_receiver_timeout: '1s',
     wal_retrieve_retry_interval: '100ms',
-    ...(options['synchronousCommit'] === 'off' && { synchronous_commit: 'off' }),
-    ...(options['standby'] === 'synchronous' && { synchronous_standby_names: standbyName }),
+    synchronous_commit: options['synchronousCommit'] ?? 'on',
+    ...(any > 0 && { synchronous_standby_names: `ANY ${any} (${standbyName})` }),
   };
 }

@@ -40,6 +40,8 @@ export const redis: Database<Connection> = {
         'number of replicas that must be connected for the primary to accept writes (min-replicas-to-write)',
     },
   ],
+  // Reads at the primary would be fresh with any WAIT.
+  compare: (nodes) => ({ reads: ['any'], wait: Array.from({ length: nodes }, (_, replicas) => replicas) }),
   refuses: ({ wait, minReplicas }, nodes) => {
     const required = Math.max(Number(wait), Number(minReplicas));
     return required < nodes

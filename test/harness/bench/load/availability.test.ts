@@ -37,6 +37,17 @@ describe('availability during a failure', () => {
     );
   });
 
+  it('is not blamed for operations that failed before it', () => {
+    const wasFailing = (outcome: 'ok' | 'info'): boolean => {
+      const availability = new Availability({ steadyMs: 2000 });
+      availability.onFailure('begin', 1e9);
+      for (let ns = 0; ns < 2e9; ns += 1e7)
+        availability.onOperation({ kind: 'read', phase: 'measured', intendedNs: ns, startNs: ns, endNs: ns, outcome });
+      return availability.wasFailing;
+    };
+    assert.deepEqual([wasFailing('ok'), wasFailing('info')], [false, true]);
+  });
+
   it('has no share, and shows no survival, for a kind that was hardly sent', () => {
     const availability = new Availability({ steadyMs: 2000 });
     availability.onFailure('begin', 0);

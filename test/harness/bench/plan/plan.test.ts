@@ -3,6 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BenchConfig } from '../../../../harness/bench/config.ts';
+import { withComparison, withProgramNetwork } from '../../../../harness/bench/plan/defaults.ts';
 import { simSeconds } from '../../../../harness/bench/plan/duration.ts';
 import { planBench, systemOf, type BenchPlan } from '../../../../harness/bench/plan/plan.ts';
 import { loadTarget } from '../../../../harness/bench/plan/targets.ts';
@@ -10,6 +11,8 @@ import { choose } from '../../../../harness/text/choice.ts';
 import { databases } from '../../../../harness/targets/database/index.ts';
 import { databaseTarget } from '../../../../harness/targets/database/target.ts';
 import { missingProgram, needs } from '../../../programs.ts';
+import { needsNamespaces } from '../../runtime/netns/needsNamespaces.ts';
+import { results, subject } from './measured.ts';
 
 async function planOf(flags: Partial<BenchConfig>): Promise<BenchPlan> {
   const config = { set: [], sweep: [], seed: 1, ...flags };
@@ -70,12 +73,27 @@ describe('a benchmark plan', () => {
     for (const subject of plan.subjects) assert.equal(systemOf(plan, subject).config.guarantee, null);
   });
 
-  it('rejects flags that do not apply to --system', async function () {
+  it("compares a database's own quorum settings, unless the user chose options or an earlier baseline did", function () {
     needs(this, missingProgram('redis-server'));
-    await assert.rejects(
-      planOf({ system: 'redis', latency: '5ms' }),
-      /--system cannot be used with --latency/,
-    );
+    const target = databaseTarget(choose('system', databases, 'redis'), 'redis', { network: 'loopback' });
+    const config = { system: 'redis', set: [], sweep: [], nodes: 5, seed: 1 };
+    const { set, sweep } = withComparison(config, target, undefined);
+    assert.deepEqual([set, sweep], [['reads=any'], ['wait=0,1,2,3,4']]);
+    assert.deepEqual(withComparison({ ...config, set: ['wait=1'] }, target, undefined).sweep, []);
+    assert.deepEqual(withComparison(config, target, results(subject('redis', {}))), config);
+  });
+
+  it('delays the links of a database in namespaces', async function () {
+    needs(this, missingProgram('redis-server'));
+    needsNamespaces(this);
+    const config = await withProgramNetwork({ system: 'redis', set: [], sweep: [], seed: 1 }, undefined);
+    const plan = await planOf(config);
+    const { network, latency, faults } = systemOf(plan, plan.subjects[0]!).config;
+    assert.deepEqual([network, latency, faults.includes('partition')], ['netns', 'exponential:2ms', true]);
+  });
+
+  it('rejects flags that do not apply to --system', async () => {
+    await assert.rejects(planOf({ system: 'redis', model: 'raft' }), /--system cannot be used with --model/);
   });
 
   const program = { submission: 'test/submissions/quorum-python', sim: true };

@@ -58,14 +58,17 @@ describe('the benchmark verdict on a history', () => {
       assert.equal(verdict.linearizable, 'unknown');
   });
 
-  it('is the worst one when several are combined', () => {
+  it('is not tested without a partition that took effect, whether or not one was planned', () => {
+    const recorded = { history: stale.slice(0, 4), failure: null };
     const withoutFaults = { ...strict, config: { ...strict.config, faults: [] } };
-    const fine = checkFaultyRun(withoutFaults, { history: stale.slice(0, 4), failure: null }, unlimited);
-    assert.equal(
-      checkFaultyRun(strict, { history: stale.slice(0, 4), failure: null }, unlimited).valid,
-      'unknown',
-      'no fault was injected',
-    );
+    const { valid, linearizable, why } = checkFaultyRun(withoutFaults, recorded, unlimited);
+    assert.deepEqual([valid, linearizable], ['unknown', 'unknown']);
+    assert.match(why ?? '', /^not tested: the fault partition/);
+    assert.equal(checkFaultyRun(strict, recorded, unlimited).valid, 'unknown');
+  });
+
+  it('is the worst one when several are combined', () => {
+    const fine = checkLoad(strict, stale.slice(0, 4), unlimited);
     assert.deepEqual(fine, { valid: true, linearizable: true, runs: 0 });
     const faulty = checkFaultyRun(strict, { history: stale, failure: null }, unlimited);
     const all = worstOf([fine, faulty, checkLoad(strict, stale, unlimited), faulty]);

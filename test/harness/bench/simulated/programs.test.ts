@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { withProgramNetwork } from '../../../../harness/bench/plan/setup.ts';
+import { withProgramNetwork } from '../../../../harness/bench/plan/defaults.ts';
 import { runBench } from '../../../../harness/bench/runBench.ts';
 import { outcomeText } from '../../../../harness/cli/bench/outcome.ts';
 import type { BenchResults } from '../../../../harness/contract/bench.ts';
@@ -28,15 +28,15 @@ describe('the default network of a benchmark', () => {
   const ofProgram = { ...ofModels, submission: 'program' };
   const measuredOn = (name: string): Pick<BenchResults, 'network'> => ({ network: networkNamed(name) });
 
-  it('changes only for a simulated program', () => {
-    assert.equal(withProgramNetwork(ofProgram, undefined).latency, 'exponential:2ms');
+  it('changes only for a simulated program', async () => {
+    assert.equal((await withProgramNetwork(ofProgram, undefined)).latency, 'exponential:2ms');
     for (const config of [ofModels, { ...ofProgram, sim: false }, { ...ofProgram, latency: 'lnkd-disk' }])
-      assert.deepEqual(withProgramNetwork(config, undefined), config);
+      assert.deepEqual(await withProgramNetwork(config, undefined), config);
   });
 
-  it('stays that of the reference models if the baseline was measured on it', () => {
-    assert.equal(withProgramNetwork(ofProgram, measuredOn('lnkd-disk')).latency, 'lnkd-disk');
-    assert.equal(withProgramNetwork(ofProgram, measuredOn('lan')).latency, 'exponential:2ms');
+  it('stays that of the reference models if the baseline was measured on it', async () => {
+    assert.equal((await withProgramNetwork(ofProgram, measuredOn('lnkd-disk'))).latency, 'lnkd-disk');
+    assert.equal((await withProgramNetwork(ofProgram, measuredOn('lan'))).latency, 'exponential:2ms');
   });
 
   it('is said to delay by HTTP method, if a program is measured on real processes', () => {

@@ -142,7 +142,7 @@ describe('the steps of a benchmark', () => {
     const told: string[] = [];
     const steps = new BenchSteps(
       {
-        stored: <T>(step: string) => kept.get(step) as T | undefined,
+        results: kept,
         store: (step, result) => kept.set(step, result),
       },
       (event) => told.push(event.type === 'step-started' ? event.description : `${event.estimatedSeconds} s`),

@@ -208,9 +208,19 @@ describe('the deployment of a test', () => {
       isolation: 'serializable',
       sale: 'locked',
       standby: 'of the test',
+      standbys: 0,
+      any: 0,
       synchronousCommit: 'on',
+      reads: 'primary',
     });
-    assert.deepEqual(own.options, { isolation: 'serializable', standby: 'none', synchronousCommit: 'on' });
+    assert.deepEqual(own.options, {
+      isolation: 'serializable',
+      standby: 'none',
+      standbys: 0,
+      any: 0,
+      synchronousCommit: 'on',
+      reads: 'primary',
+    });
     assert.equal(nodes.at(nodeId(2)).node.nodesOf('db')[0], node);
   });
 });

@@ -1,0 +1,29 @@
+/** `bench --system`: a database in namespaces, with its own quorum settings. */
+import assert from 'node:assert/strict';
+import type { BenchResults } from '../../../harness/contract/bench.ts';
+import { runCommand } from '../../command.ts';
+import { itFurther } from '../../depth.ts';
+import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
+import { missingProgram, needs } from '../../programs.ts';
+import { temporaryFolder } from '../folder.ts';
+
+describe('a benchmark of a database', function () {
+  this.timeout(900_000);
+  const folder = temporaryFolder();
+
+  itFurther('shows that WAIT costs a round trip, and that Redis loses writes without it', async function () {
+    needs(this, missingProgram('redis-sentinel'));
+    needsNamespaces(this);
+    const flags = ['--latency', '10ms', '--guarantee', 'none', '--seed', '1', '--json', '--out', folder()];
+    const { code, stdout, stderr } = await runCommand(['bench', '--system', 'redis', ...flags]);
+    assert.equal(code, 0, stderr);
+    const { subjects, answers } = JSON.parse(stdout) as BenchResults;
+    const [without, one] = subjects.map(({ real }) => real!);
+    assert.deepEqual(
+      subjects.map(({ real }) => Math.sign(real!.lostWrites!.lost!)),
+      [1, 0, 0],
+    );
+    assert.ok(without!.loads[0]!.write.response.at.p50! < 20 && one!.loads[0]!.write.response.at.p50! > 20);
+    assert.equal(answers[0]?.subject, 'redis wait=1');
+  });
+});
