@@ -41,7 +41,7 @@ export interface ShrunkFailure extends Coded {
   readonly explanation: string;
   /** The account of the failure, as in its report. */
   readonly diagnosis?: StoredExplanation;
-  /** The lines of a user's program behind the main steps of its report. */
+  /** The calls of a user's program that the account shows. */
   readonly lines?: readonly KeyLine[];
   /** The command that replays it. */
   readonly repro: string;

@@ -180,7 +180,7 @@ function anomalyOf(operation: Operation, kind: AnomalyKind, end: Phrase, since: 
     kind,
     ops: indicesOf(operation),
     explanation: message('although', {
-      operation: operationPhrase(operation),
+      operation: withQuotedKey(operation),
       end,
       since: storedPhrase(since),
     }),
@@ -188,7 +188,7 @@ function anomalyOf(operation: Operation, kind: AnomalyKind, end: Phrase, since: 
   });
 }
 
-function wrongStatusIn({ process, f, value }: Op): readonly Anomaly[] {
+export function wrongStatusIn({ process, f, value }: Op): readonly Anomaly[] {
   if (process !== 'nemesis' || f !== respondedName) return [];
   const { node, method, path, status, expected, since } = fieldsOf(value);
   if (typeof node !== 'string' || typeof path !== 'string' || typeof since !== 'string') return [];
@@ -211,7 +211,7 @@ function tooSlow(operation: Operation, tookMs: number, withinMs: number): Anomal
     kind: 'too-slow',
     ops: indicesOf(operation),
     explanation: message('too-slow', {
-      operation: operationPhrase(operation),
+      operation: withQuotedKey(operation),
       took: seconds.took,
       limit: seconds.limit,
     }),
@@ -226,4 +226,11 @@ export function describeEnd({ completion }: Operation): Phrase {
   return completion.type === 'info'
     ? message('unknown-outcome', { error: storedPhrase(completion.error) })
     : message('was-rejected', { error: storedPhrase(completion.error) });
+}
+
+/** The keys of directed tests are words, such as `another`. */
+function withQuotedKey(operation: Operation): Phrase {
+  const { invocation } = operation;
+  const quoted = invocation.key === undefined ? invocation : { ...invocation, key: `"${invocation.key}"` };
+  return operationPhrase({ ...operation, invocation: quoted });
 }

@@ -18,6 +18,7 @@ const definitions = {
   submission: { value: 'folder', help: 'your program; the same as giving its path' },
   manifest: { value: 'file', help: 'read this file instead of submission.json' },
   rules: { value: 'json', help: 'override fields of submission.json' },
+  item: { value: 'id', help: 'with --test: check the promises of this item of rubric.yaml' },
   system: { value: 'name', help: 'a database, or a file with your own test' },
   maelstrom: { value: 'program', help: "a Maelstrom program; put its arguments after '--'" },
   challenge: { value: 'name', help: 'use the settings of a Gossip Glomers challenge' },

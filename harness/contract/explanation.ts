@@ -21,7 +21,7 @@ export interface Explanation {
   readonly rows: readonly Row[];
   /** The few messages between nodes that decided it. */
   readonly messages?: Row;
-  /** The handler and the lines of the program that made the offending response or change of state. */
+  /** The program's own calls behind it. Each is indented below its caller, or below a line that says when it ran. */
   readonly source?: Row;
   /** One sentence, if the nodes' state broke an invariant too. */
   readonly invariant?: string;
@@ -51,9 +51,9 @@ export function partsOf(explanation: Omit<StoredExplanation, 'headline'>): reado
   return [
     ...as('errors', errors),
     ...as('what', ...[what, invariant].map((text) => (text === undefined ? text : { label: '', text }))),
+    ...as('source', source),
     ...as('other', ...rows),
     ...as('messages', messages),
-    ...as('source', source),
     ...as('other', situation, faults, lostWrite),
   ];
 }

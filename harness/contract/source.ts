@@ -4,7 +4,7 @@ import type { Json } from '../base/json.ts';
 export interface Place {
   readonly file: string;
   readonly line: number;
-  /** The function; empty at the top level, and if it has no name. */
+  /** The function. One without a name may have a number, as in `<12>`. Otherwise it is empty, as at the top level. */
   readonly name: string;
 }
 
@@ -78,9 +78,13 @@ export type Turn = readonly [node: string, timeNs: number, thread: number, path:
 /** The limit for one path. */
 export const turnLinesMax = 300;
 
+export interface RanStatement extends Place {
+  /** Where the program called the function, or started its thread or task. */
+  readonly caller?: Place | undefined;
+}
+
 export interface Turns {
-  /** A function without a name has a number in its place, as in `<12>`. */
-  readonly statements: readonly Place[];
+  readonly statements: readonly RanStatement[];
   /** Each has indexes into `statements`, in the order in which they first ran. */
   readonly paths: readonly (readonly number[])[];
   /** Sorted by time. */

@@ -34,7 +34,7 @@ export { handoutListing, writeHandout, type HandoutOptions } from './handout/wri
 export type { GradingProgress, JobOptions } from './jobs.ts';
 export { mergeGrades } from './merge.ts';
 export { loadRubric, rubricFolder, rubricNames } from './rubrics/select.ts';
-export { planSelfCheck, type SelfCheck } from './selfCheck.ts';
+export { planSelfCheck, rulesOfItem, type SelfCheck } from './selfCheck.ts';
 export { draftName } from './submissions/description.ts';
 export { reservedForRubric } from './rubrics/fieldOwners.ts';
 export { whyNotWorking, withDrafting, type Drafting, type DraftingOptions } from './submissions/drafting.ts';

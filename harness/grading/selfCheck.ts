@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import { withFallback } from '../campaign/fallback.ts';
+import { mergedRules } from '../campaign/replay/replacement.ts';
 import type { SimOptions } from '../campaign/simulate.ts';
 import type { ChosenTest } from '../campaign/simulateTests.ts';
 import { openCampaign } from '../campaign/workers.ts';
@@ -27,12 +28,13 @@ import { Scheduler } from './scheduler.ts';
 import { restartTest } from './scoring/restarts.ts';
 import { Simulator } from './simulation/simulator.ts';
 import { programFolder } from './submissions/program.ts';
+import { statementOfItem } from './trials/itemStatement.ts';
 import { atPace, paceFrom, paceTrialOf } from './trials/pacing.ts';
 import { needsPace, trialsOf } from './trials/plan.ts';
 import { planItem, type ItemPlan } from './trials/planItem.ts';
 import { searchTrialOf, statementFor, withStatement } from './trials/searchTrial.ts';
 import { statementOfTest } from './trials/testStatement.ts';
-import { combineOptions } from './trials/trialOptions.ts';
+import { combineOptions, type TrialOptions } from './trials/trialOptions.ts';
 import { isFunction } from './rubrics/functions.ts';
 
 export interface SelfCheck {
@@ -57,7 +59,7 @@ export async function planSelfCheck(
   options: SimOptions & { readonly submission: string },
 ): Promise<SelfCheck> {
   const folder = resolve(options.submission);
-  const file = [folder, dirname(folder)].map((each) => join(each, rubricName)).find(isFile);
+  const file = rubricBeside(folder);
   if (file === undefined) return { notes: await leftOutByClaim(options) };
   const unused = async (why: Phrase): Promise<SelfCheck> => ({
     notes: [
@@ -74,6 +76,23 @@ export async function planSelfCheck(
     if (error instanceof UsageError && options.test !== searchName) return unused(phraseOfError(error));
     throw error;
   }
+}
+
+/** The value of `--rules` that `--item` stands for. Throws UsageError. */
+export function rulesOfItem(
+  item: string,
+  { submission = '.', test = '', rules = '{}' }: TrialOptions,
+): string {
+  const file = rubricBeside(resolve(submission));
+  if (file === undefined) throw new UsageError(message('self-check.no-rubric', { file: rubricName }));
+  const statement = statementOfItem(loadRubric(file), item, test);
+  if (statement === undefined)
+    throw new UsageError(message('self-check.no-item', { file: relative('', file), item }));
+  return mergedRules(rules, JSON.stringify({ statement }));
+}
+
+function rubricBeside(folder: string): string | undefined {
+  return [folder, dirname(folder)].map((each) => join(each, rubricName)).find(isFile);
 }
 
 async function followRubric(file: string, folder: string, options: SimOptions): Promise<SelfCheck> {

@@ -6,6 +6,7 @@ import {
   type Interruption,
   type Meanwhile,
   type Place,
+  type RanStatement,
   type SendSite,
   type SourcedError,
   type SourcedMessage,
@@ -54,7 +55,7 @@ export class SourceRecorder {
   private readonly nowNs: () => number;
   private readonly timeOfInterruption: (index: number) => number;
   private readonly sites = new Numbered<SendSite>(sitesMax);
-  private readonly statements = new Numbered<Place>(statementsMax);
+  private readonly statements = new Numbered<RanStatement>(statementsMax);
   private readonly paths = new Numbered<readonly number[]>(pathsMax);
   private readonly turns: Turn[] = [];
   private open: OpenTurn | undefined;
@@ -108,7 +109,7 @@ export class SourceRecorder {
   }
 
   /** Consecutive calls for one thread at one instant make one turn. */
-  ran(node: string, thread: number, places: readonly Place[]): void {
+  ran(node: string, thread: number, places: readonly RanStatement[]): void {
     if (places.length === 0 || this.turns.length >= traceEntriesMax) return;
     const timeNs = this.nowNs();
     if (this.open?.node !== node || this.open.thread !== thread || this.open.timeNs !== timeNs)

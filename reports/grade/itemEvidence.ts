@@ -16,7 +16,7 @@ import type { GradeWords } from './words.ts';
 const runtimes: readonly Runtime[] = ['sim', 'process'];
 
 /** Such as `Simulated: stale-read, seeds 1000–1019. Real processes: seed 1. Checked: …`. Empty if nothing ran. */
-export function evidenceLine({ trials }: ItemGrade, { evidence }: GradeWords): string {
+export function evidenceLine({ trials, points, max }: ItemGrade, { evidence }: GradeWords): string {
   if (trials.length === 0) return '';
   const places = runtimes.flatMap((runtime) => {
     const names = trials
@@ -26,7 +26,8 @@ export function evidenceLine({ trials }: ItemGrade, { evidence }: GradeWords): s
   });
   const setAside = trials.filter(({ isSetAside }) => isSetAside === true).map(({ name }) => name);
   if (setAside.length > 0) places.push(`${evidence.setAside}: ${setAside.join(', ')}.`);
-  if (trials.some(isUnfinishedSearch)) places.push(evidence.notSearched);
+  // A search ends once it can no longer change the mark, which is nothing against an item that is earned.
+  if (points < max && trials.some(isUnfinishedSearch)) places.push(evidence.notSearched);
   const hasInvariants = trials.some(({ invariants = [] }) => invariants.length > 0);
   return [...places, hasInvariants ? evidence.historyAndState : evidence.history].join(' ');
 }
@@ -65,15 +66,35 @@ export function rowsFor({ status, trials }: ItemGrade, language: string): readon
   return advice?.[language] ?? advice?.['en'] ?? [];
 }
 
-/** One for each violation that was seen, but for which no item takes points. */
+/** A violation that was seen, but for which no item takes points. */
+export interface Uncharged {
+  readonly trial: GradedTrial;
+  /** The item during which it was seen. */
+  readonly item: ItemGrade;
+  /** For a broken promise: the greatest loss of the same program, which is probably the same mistake. */
+  readonly loss: ItemGrade | undefined;
+}
+
+export function unchargedIn(items: readonly ItemGrade[]): readonly Uncharged[] {
+  const losses = byLoss(items).filter(({ status, points, max }) => status === 'failed' && points < max);
+  return items.flatMap((item) =>
+    (item.uncharged ?? []).map((trial) => ({
+      trial,
+      item,
+      loss: trial.brokenPromise && losses.find(({ unit }) => unit?.id === item.unit?.id),
+    })),
+  );
+}
+
 export function unchargedLines(
   items: readonly ItemGrade[],
   { evidence }: GradeWords,
   language: string,
 ): readonly string[] {
-  return items
-    .flatMap(({ uncharged = [] }) => uncharged)
-    .map(({ name, why = '' }) => `${evidence.uncharged} (${name}): ${textIn(why, language)}`);
+  return unchargedIn(items).map(
+    ({ trial: { name, why = '' }, loss }) =>
+      `${loss ? evidence.sameMistake : evidence.uncharged} (${name}): ${textIn(why, language)}`,
+  );
 }
 
 export function runtimeOf({ runtime = 'process' }: GradedTrial): Runtime {

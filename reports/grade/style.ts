@@ -10,6 +10,7 @@ section>h2+article{border-top:0;margin-top:0}
 .consequences details{margin:4px 0}
 .consequences summary{cursor:pointer}
 .consequences summary small{color:var(--muted);margin-left:.4rem}
+.repro code{font-size:.75rem}
 figure{margin:.8rem 0}
 .points{list-style:none;margin:16px 0 0;padding:0;display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,330px),1fr));gap:6px 14px}
 .points li{display:flex;gap:12px;justify-content:space-between;border-left:5px solid var(--muted);background:var(--ground);border-radius:5px;padding:5px 11px}

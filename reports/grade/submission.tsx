@@ -18,8 +18,6 @@ import {
 } from '../../harness/contract/grading.ts';
 import { isLanguage, type Language } from '../../harness/contract/language.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
-import { commandIn } from '../../harness/text/commandIn.ts';
-import { withValuesFromShell } from '../../harness/text/hiddenValues.ts';
 import { bandsOf } from '../data/bands.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
 import { paragraphs, visible } from '../data/text.ts';
@@ -35,9 +33,19 @@ import { enteredText, hiddenText, scoreText } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
 import { fittingHints } from './hints.ts';
-import { byLoss, evidenceLine, rowsFor, whyNative, whyNotSimulated } from './itemEvidence.ts';
+import {
+  byLoss,
+  type Uncharged,
+  evidenceLine,
+  rowsFor,
+  unchargedIn,
+  whyNative,
+  whyNotSimulated,
+} from './itemEvidence.ts';
 import { Omitted } from './omitted.tsx';
+import { Repeat } from './repeat.tsx';
 import { style } from './style.ts';
+import { BesideLoss, WithoutLoss } from './uncharged.tsx';
 import { gradeWords, type GradeWords } from './words.ts';
 
 export interface SubmissionPage {
@@ -54,6 +62,8 @@ interface ItemView {
   readonly trial: GradedTrial | undefined;
   readonly proof: Proof | undefined;
   readonly hints: readonly Text[];
+  /** The broken promises that are probably the same mistake. */
+  readonly beside: readonly Uncharged[];
 }
 
 export function renderSubmission(page: SubmissionPage): string {
@@ -63,9 +73,13 @@ export function renderSubmission(page: SubmissionPage): string {
   const words = gradeWords(language);
   const visibleItems = grade.items.filter(({ visibility }) => visibility === 'visible');
   const hidden = grade.items.filter(({ visibility }) => visibility !== 'visible');
+  const uncharged = unchargedIn(visibleItems);
   const lost = byLoss(visibleItems)
     .filter((item) => needsExplaining(item, grade))
-    .map((item, at) => shown(item, at + 1, evidence, language));
+    .map((item, at) => ({
+      ...shown(item, at + 1, evidence, language),
+      beside: uncharged.filter(({ loss }) => loss === item),
+    }));
   const earned = visibleItems.filter(({ points, max }) => points === max);
   const broken = visibleItems.flatMap(({ trials }) => trials).find(({ outcome }) => outcome === 'broken');
   const proofs = lost.flatMap(({ proof }) => proof ?? []);
@@ -103,7 +117,7 @@ export function renderSubmission(page: SubmissionPage): string {
             />
           </>
         )}
-        <Uncharged items={visibleItems} {...part} />
+        <WithoutLoss uncharged={uncharged} {...part} />
         <Earned earned={earned} hidden={hiddenText(grade, language)} {...part} />
         <Omitted
           omitted={(grade.omitted ?? []).filter(({ id }) => !hidden.some((item) => item.id === id))}
@@ -133,7 +147,7 @@ function shown(
   number: number,
   evidence: ReadonlyMap<string, Evidence>,
   language: Language,
-): ItemView {
+): Omit<ItemView, 'beside'> {
   // An item that is withheld for a doubt about the machine may have no inconclusive trial, but only a failed one.
   const trial =
     decidingTrial(item.trials, item.status === 'withheld') ??
@@ -218,21 +232,6 @@ function classOf({ points, max, status }: ItemGrade): string {
   return status === 'blocked' ? 'blocked' : 'lost';
 }
 
-function Uncharged({ items, words, language }: Part & { readonly items: readonly ItemGrade[] }): JSX.Element {
-  const trials = items.flatMap(({ uncharged = [] }) => uncharged);
-  return (
-    <>
-      {trials.map((trial) => (
-        <section key={trial.repeat}>
-          <h2>{words.evidence.uncharged}</h2>
-          <p class="explanation">{visible(textIn(trial.why ?? '', language), 1000)}</p>
-          <Repeat trial={trial} words={words} language={language} />
-        </section>
-      ))}
-    </>
-  );
-}
-
 function Earned({
   earned,
   hidden,
@@ -252,6 +251,7 @@ function Earned({
             <small>{words.of(item.points, item.max)}</small>
             <small class="evidence">
               {item.decision ? decisionWords(language).decided : evidenceLine(item, words)}
+              {item.uncharged && ` ${words.evidence.seeAbove}`}
             </small>
           </li>
         ))}
@@ -327,7 +327,7 @@ function Cause({
 }
 
 function Deduction({
-  shown: { item, trial, proof, hints },
+  shown: { item, trial, proof, hints, beside },
   faults,
   words,
   language,
@@ -368,6 +368,9 @@ function Deduction({
       {proof && <Picture proof={proof} faults={faults} words={words} />}
       <Advice parts={rows} />
       {trial && <Repeat trial={trial} note={evidenceLine(item, words)} words={words} language={language} />}
+      {beside.map((one) => (
+        <BesideLoss key={one.trial.repeat} {...one} words={words} language={language} />
+      ))}
     </>
   );
 }
@@ -380,28 +383,6 @@ function failureIn(
 ): string | undefined {
   if (trial?.outcome === 'violated' && trial.why !== undefined) return textIn(trial.why, language);
   return proof && isAssertion(proof.found.anomaly) ? proof.found.anomaly.explanation : undefined;
-}
-
-/** The command that repeats a trial, and how to use it. */
-function Repeat({
-  trial: { repeat },
-  note,
-  words,
-  language,
-}: Part & { readonly trial: GradedTrial; readonly note?: string }): JSX.Element {
-  return (
-    <>
-      <p class="repro">
-        <span>{words.repeat}</span>
-        <code>{visible(commandIn(withValuesFromShell(repeat), language), 1000)}</code>
-      </p>
-      <p class="note">
-        {/^npx (--no-install )?ordeal \w+ '?\./.test(repeat) && `${words.evidence.where} `}
-        {repeat.includes(' --rules ') && `${words.evidence.rules} `}
-        {note}
-      </p>
-    </>
-  );
 }
 
 /** A withheld item shows `?` instead of 0, since its points are pending, not lost. */

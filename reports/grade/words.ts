@@ -49,9 +49,12 @@ export interface GradeWords {
       | 'native'
       | 'notSimulated'
       | 'notSearched'
+      | 'sameMistake'
+      | 'seeAbove'
       | 'setAside'
       | 'uncharged'
       | 'where'
+      | 'item'
       | 'rules',
       string
     >
@@ -138,6 +141,9 @@ const english: GradeWords = {
     historyAndState: "Evidence: the responses to clients, and the nodes' state.",
     repeats:
       'Simulated tests run in virtual time, so they give the same result every time, however busy the machine is.',
+    sameMistake: 'Probably the same mistake, at no further cost',
+    item: '--item takes the promises from its rubric.yaml.',
+    seeAbove: 'It keeps its points despite the violation above.',
     uncharged: 'A violation that costs no points',
     setAside: 'Not counted, because the situation did not arise',
     native: 'needed --native',
@@ -234,6 +240,9 @@ const spanish: GradeWords = {
     historyAndState: 'Evidencia: las respuestas a los clientes y el estado de los nodos.',
     repeats:
       'Las pruebas simuladas corren en tiempo virtual, así que siempre dan el mismo resultado, sea cual sea la carga de la máquina.',
+    sameMistake: 'Probablemente el mismo error, sin restar más puntos',
+    item: '--item toma las promesas de su rubric.yaml.',
+    seeAbove: 'Conserva sus puntos pese a la violación de arriba.',
     uncharged: 'Una violación que no resta puntos',
     setAside: 'No se cuenta, porque la situación no llegó a darse',
     native: 'necesitó --native',

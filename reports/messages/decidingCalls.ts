@@ -39,7 +39,8 @@ export function decidingCalls(run: FailedRun, violation: Violation | undefined):
   const find = finderOf(run);
   const failure = run.results.internalFailure;
   if (find === undefined) return [];
-  if (violation !== undefined) return takeTurns(behindViolation(violation, run, find));
+  if (violation !== undefined)
+    return takeTurns(behindViolation(violation, run, find), namedCalls(violation, find));
   if (failure === undefined) return [];
   return takeTurns(
     failure.kind === stallKind ? behindStall(failure.timeNs, run, find) : behindState(failure, find),
@@ -48,14 +49,41 @@ export function decidingCalls(run: FailedRun, violation: Violation | undefined):
 
 type Answers = readonly (readonly Call[])[];
 
-function takeTurns(answers: Answers): readonly Call[] {
-  const chosen = new Map<string, Call>();
+/** The `named` ones are chosen however many they are. */
+function takeTurns(answers: Answers, named: readonly Call[] = []): readonly Call[] {
+  const chosen = new Map(named.map((call) => [textWithoutIds(call), call]));
   for (let turn = 0; turn < callsMax; turn++)
     for (const call of answers.flatMap((calls) => calls[turn] ?? [])) {
       const name = textWithoutIds(call);
       if (chosen.size < callsMax && !chosen.has(name)) chosen.set(name, call);
     }
   return [...chosen.values()].sort((one, other) => one.sent.sentNs - other.sent.sentNs);
+}
+
+/** Those that the account's sentence about the value's journey names. Equal ones count as one, which says how many they were. */
+function namedCalls({ diagnosis: { finding } }: Violation, find: FindMessages): readonly Call[] {
+  const { journey } = finding ?? {};
+  if (journey === undefined) return [];
+  const calls = callsAtEnds(
+    { fromNs: journey.write.operation.startNs, toNs: journey.read.operation.endNs },
+    find,
+  );
+  const named = journey.proof.map(
+    (sent): Call =>
+      calls.find((call) => partsOf(call).some((part) => isSameMessage(part, sent))) ?? {
+        sent,
+        isUnanswered: false,
+        count: 1,
+        lastNs: sent.sentNs,
+      },
+  );
+  const texts = new Set(named.map(textWithoutIds));
+  return distinct([...new Set([...calls, ...named])].filter((call) => texts.has(textWithoutIds(call))));
+}
+
+function isSameMessage(one: Transit, other: Transit): boolean {
+  const isSameSend = one.from === other.from && one.to === other.to && one.sentNs === other.sentNs;
+  return isSameSend && JSON.stringify(one.message) === JSON.stringify(other.message);
 }
 
 /** What led to a node's change of state or crash: the last that it and its rival heard, and the votes that they gave or got. */
@@ -165,9 +193,10 @@ export function writesBehind(
   const earlier = operations.filter((each) => each.startNs <= culprit.endNs && isUpdate(each));
   const writerOf = (read: TimedOperation): TimedOperation | undefined =>
     earlier.findLast(({ operation }) => writtenBy(operation.invocation.value) === observationOf(read).value);
+  const seen = isRead(culprit) && witness.kind !== 'sum' ? writerOf(culprit) : undefined;
   const missed =
     lostValueIn(witness, anomaly.key, operations)?.writer ??
-    [...observed, ...offending.toReversed()].find(isUpdate) ??
+    [...observed, ...offending.toReversed()].find((each) => isUpdate(each) && each !== seen) ??
     earlier.findLast(({ outcome }) => outcome === 'ok');
   const returned = witness.kind === 'sum' ? [] : observed.filter(isRead).map(writerOf);
   return [...new Set([missed, ...returned])].filter((each) => each !== undefined).slice(0, 2);

@@ -67,6 +67,8 @@ export interface Journey {
   /** The nodes that the reader asked for the key during the read, and those whose answer arrived in time. */
   readonly asked: readonly string[];
   readonly answered: readonly string[];
+  /** The messages that show `reached`, `missed`, `isLate`, `asked`, and two of the `deliveries`. An account quotes them. */
+  readonly proof: readonly Transit[];
   /** A service that had the value when the reader consulted it, and that may return an earlier state. */
   readonly laggingService: string | undefined;
 }
@@ -113,6 +115,7 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
   const reached = holders.filter((node) => node !== write.node);
   const isLegible = hiding !== undefined && [...sent, ...hiding].some((each) => spellsOut(each, subject));
   const hiddenAtReader = hiding?.filter(({ to, arrivalsNs }) => to === read.node && arrivalsNs.length > 0);
+  const { queries, ...heard } = queriesOf(read, sources);
   return {
     write,
     read,
@@ -137,14 +140,30 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
     ),
     lastSentNs:
       hiding === undefined || !isCovered ? reader.startNs : toReader.toSorted((a, b) => a - b).at(-1),
-    laggingService: holders.find(
-      (node) =>
-        laggingServices.includes(node) &&
-        !arrivals.has(read.node ?? '') &&
-        wasConsulted(node, read, sources.find),
-    ),
-    ...queriesOf(read, sources),
+    laggingService: arrivals.has(read.node)
+      ? undefined
+      : holders.find((node) => lags(node, read, sources.find)),
+    ...heard,
+    proof: [...firstsOf(sent, [...arrivals.keys()].slice(1), isComplete ? missed : [], read), ...queries],
   };
+}
+
+/** The first message that arrived at each receiver, the second at the reader too, and the first that was sent to each missed node. */
+function firstsOf(
+  sent: readonly Transit[],
+  receivers: readonly string[],
+  missed: readonly string[],
+  read: Observation,
+): readonly Transit[] {
+  const delivered = sent
+    .filter(({ arrivalsNs }) => arrivalsNs.length > 0)
+    .sort((one, other) => one.arrivalsNs[0]! - other.arrivalsNs[0]!);
+  return [
+    ...receivers.flatMap((node) =>
+      delivered.filter(({ to }) => to === node).slice(0, node === read.node ? 2 : 1),
+    ),
+    ...[...new Set(missed)].map((node) => sent.find(({ to }) => to === node)!),
+  ];
 }
 
 function isCopyOf({ node, operation }: Observation, transit: Transit): boolean {
@@ -185,7 +204,9 @@ function linkOf(from: string, to: string | undefined): string {
   return `"from":${JSON.stringify(from)},"to":${JSON.stringify(to)},`;
 }
 
-function wasConsulted(service: string, { node, operation }: Observation, find: FindMessages): boolean {
+/** Whether the reader consulted this service, and it may return an earlier state. */
+function lags(service: string, { node, operation }: Observation, find: FindMessages): boolean {
+  if (!laggingServices.includes(service)) return false;
   const link = linkOf(service, node);
   return find(operation.startNs, operation.endNs, (line) => line.includes(link)).length > 0;
 }
@@ -250,7 +271,7 @@ export function covers(fromNs: number, read: TimedOperation, find: FindMessages)
 function queriesOf(
   { node, operation: read }: Observation,
   { operations, find }: Sources,
-): Pick<Journey, 'asked' | 'answered'> {
+): Pick<Journey, 'asked' | 'answered'> & { readonly queries: readonly Transit[] } {
   const { key } = read.operation.invocation;
   const rivals = operations.filter(
     (each) =>
@@ -264,7 +285,7 @@ function queriesOf(
     find.isComplete?.(read.startNs, read.endNs) === false ||
     rivals.some((each) => observationOf(each).node === node)
   )
-    return { asked: [], answered: [] };
+    return { asked: [], answered: [], queries: [] };
   const during = transitsOf(find(read.startNs, read.endNs, isBetweenNodes)).filter(
     ({ sentNs }) => sentNs >= read.startNs,
   );
@@ -289,5 +310,6 @@ function queriesOf(
     ({ message }) =>
       isMarked || answered.some((query) => JSON.stringify(query.message) === JSON.stringify(message)),
   );
-  return { asked: peersOf(asked), answered: peersOf(answered) };
+  const firsts = peersOf(asked).map((peer) => [...answered, ...asked].find(({ to }) => to === peer)!);
+  return { asked: peersOf(asked), answered: peersOf(answered), queries: firsts };
 }

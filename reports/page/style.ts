@@ -59,6 +59,7 @@ header.undecided{border-top-color:var(--undecided)}
 pre.listing{margin:.3rem 0;padding:6px 10px;background:var(--ground);border-radius:5px;font-size:13px;white-space:pre-wrap;overflow-wrap:anywhere}
 .advice ul{margin:0;padding:0}
 .advice ul li{margin-left:1.1rem}
+.advice .calls code{display:block;white-space:pre-wrap}
 .advice dt{color:var(--muted)}
 .advice dd{margin:0;overflow-wrap:anywhere}
 .advice ol{margin:.3rem 0;padding:0;columns:19rem}

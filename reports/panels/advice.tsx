@@ -80,10 +80,9 @@ function RowText(row: Shown): JSX.Element {
   if (test !== undefined && (test.steps.length > openStepsMax || text.includes('\n')))
     return <TestSteps {...test} />;
   const [first = '', ...items] = text.split('\n');
-  const marked = (line: string): readonly (string | JSX.Element)[] => {
-    if (kind === 'source') return withPlaceAsCode(line);
-    return kind === 'messages' ? withBodiesAsCode(line) : [line];
-  };
+  if (kind === 'source') return <Calls {...row} />;
+  const marked = (line: string): readonly (string | JSX.Element)[] =>
+    kind === 'messages' ? withBodiesAsCode(line) : [line];
   return (
     <>
       {marked(visible(first, rowLengthMax))}
@@ -118,8 +117,15 @@ function withBodiesAsCode(step: string): readonly (string | JSX.Element)[] {
   return step.split(bodyPattern).map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>));
 }
 
-/** The function and its lines come before the first colon and space. */
-function withPlaceAsCode(line: string): readonly (string | JSX.Element)[] {
-  const end = line.indexOf(': ');
-  return end === -1 ? [line] : [<code key="place">{line.slice(0, end)}</code>, line.slice(end)];
+/** The indented lines are calls, and the others say when those ran. */
+function Calls({ text }: Row): JSX.Element {
+  const lines = text.split('\n').filter((line) => line !== '');
+  return (
+    <div class="calls">
+      {lines.map((line, at) => {
+        const Line = line.startsWith(' ') ? 'code' : 'div';
+        return <Line key={at}>{visible(line, lineLengthMax)}</Line>;
+      })}
+    </div>
+  );
 }

@@ -1,31 +1,20 @@
-/** Finds the handler and the lines of a program that made the offending response or change of state. */
-import { groupedBy } from '../../harness/base/groups.ts';
+/** Shows the program's own calls behind a failure, as a short tree for each occasion. It says what ran, and not what is wrong. */
 import type { Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import type { KeyLine, Place } from '../../harness/contract/source.ts';
 import { visible } from '../data/text.ts';
 import type { FailedRun, Violation } from '../story/failedRun.ts';
 import { rolesOf, withOwnNames } from '../story/names.ts';
-import { programErrors } from '../story/programErrors.ts';
-import { occasionsOf } from './occasions.ts';
-import { functionOf } from './plumbing.ts';
-import { rankFunctions } from './ranking.ts';
-import { eventOf, reasonOf } from './reasons.ts';
-import { errorLine, interruptionLine } from './stepLines.ts';
-import { Timeline } from './timeline.ts';
+import { callTreeOf, frameworksIn, type CallNode } from './callTree.ts';
+import { occasionsOf, type Occasion } from './occasions.ts';
 import { sourceWords } from './words.ts';
 
-const functionsMax = 3;
+/** So many fit on the first screen, with the rest of the account. */
+const callsMax = 8;
+const rangesMax = 6;
 
-/** Functions, each with its places in the order of their lines, and the one thing that is said about them. */
-interface Finding {
-  readonly what: string;
-  readonly functions: readonly (readonly Place[])[];
-}
-
-interface CertainLine {
-  readonly what: string;
-  readonly place: Place;
+interface Tree extends Omit<Occasion, 'statements'> {
+  readonly calls: readonly CallNode[];
 }
 
 /** Without a violation, the failure is `run.results.internalFailure`: a broken invariant, a stall or a crash. */
@@ -35,107 +24,73 @@ export function linesBehind(
   language: Language,
 ): Row | undefined {
   const words = sourceWords[language];
-  const textOf = (places: readonly Place[]): string => {
+  const textOf = ({ places, callers }: CallNode): string => {
     const { file, name } = places[0]!;
     const where = `${visible(file, 80)}:${rangesOf(places)}`;
-    return name.startsWith('<') ? where : `${name === '' ? words.topLevel : visible(name, 40)} (${where})`;
+    const label = name === '' ? words.topLevel : visible(name, 40);
+    return '  '.repeat(callers.length + 1) + (name.startsWith('<') ? where : `${label} (${where})`);
   };
-  const lines = findingsOf(run, violation, language, true).map(
-    ({ what, functions }) => `${functions.map(textOf).join(', ')}: ${visible(what, 300)}`,
-  );
-  if (lines.length === 0) return undefined;
-  return { label: words.label, text: lines.length === 1 ? lines[0]! : ['', ...lines].join('\n') };
+  const lines = treesOf(run, violation, language).flatMap(({ what, calls }) => [what, ...calls.map(textOf)]);
+  return lines.length === 0 ? undefined : { label: words.label, text: ['', ...lines].join('\n') };
 }
 
-/** For each function, the best first: its last decisive statement as `calls`, and the others as `before`. */
+/** The same calls as data. Each has the last of its lines as `calls`, and the others as `before`. */
 export function functionsBehind(
   run: FailedRun,
   violation: Violation | undefined,
   language: Language,
 ): readonly KeyLine[] {
-  return findingsOf(run, violation, language, false).map(({ what, functions: [places = []] }) => ({
-    what,
-    calls: places.slice(-1),
-    before: places.slice(0, -1).toReversed(),
-  }));
+  return treesOf(run, violation, language).flatMap(({ what, calls }) =>
+    calls.map(({ places }) => ({ what, calls: places.slice(-1), before: places.slice(0, -1).toReversed() })),
+  );
 }
 
-/** With `isJoined`, functions of the same node, moment and message share a finding. */
-function findingsOf(
-  run: FailedRun,
-  violation: Violation | undefined,
-  language: Language,
-  isJoined: boolean,
-): readonly Finding[] {
-  const source = run.trace?.source;
-  if (source?.turns === undefined) return [];
-  const timeline = new Timeline(run, source, source.turns);
-  const certain = groupedBy(
-    [...certainLines(timeline, violation, language), ...thrownLines(timeline, violation, language)],
-    ({ place }) => functionOf(place),
-  )
-    .slice(0, functionsMax)
-    .map((all) => all[0]!);
-  const named = new Set(certain.map(({ place }) => functionOf(place)));
-  const ranked = rankFunctions(timeline, occasionsOf(timeline, violation), named, functionsMax - named.size);
-  const others = groupedBy(ranked, (one) =>
-    isJoined ? eventOf(one, timeline, language) : functionOf(one.places[0]!),
-  ).map((group) => ({
-    what: reasonOf(group, timeline, language),
-    functions: group.map(({ places }) => places),
-  }));
+/** In the order of time. */
+function treesOf(run: FailedRun, violation: Violation | undefined, language: Language): readonly Tree[] {
+  const frameworks = frameworksIn(run.trace?.source?.sites ?? []);
   const roles = rolesOf(run.config ?? {});
-  return [...certain.map(({ what, place }) => ({ what, functions: [[place]] })), ...others].map((one) => ({
-    ...one,
-    what: withOwnNames(one.what, roles),
+  const trees = occasionsOf(run, violation, language).map(({ what, statements, ...rest }) => ({
+    ...rest,
+    what: visible(withOwnNames(what, roles), 300),
+    calls: callTreeOf(statements, frameworks),
   }));
+  const shown = chosenFrom(trees);
+  return trees
+    .map((tree) => ({ ...tree, calls: tree.calls.filter((call) => shown.has(call)) }))
+    .filter(({ calls }) => calls.length > 0)
+    .sort((one, other) => one.timeNs - other.timeNs);
 }
 
-/** The line of a crash, or else one that two threads ran at once. */
-function certainLines(
-  timeline: Timeline,
-  violation: Violation | undefined,
-  language: Language,
-): readonly CertainLine[] {
-  const words = sourceWords[language];
-  const { internalFailure } = timeline.run.results;
-  const { errors, interruptions = [] } = timeline.source;
-  const untilNs = (violation ? violation.timeNs : internalFailure?.timeNs) ?? Infinity;
-  const crash =
-    violation === undefined && internalFailure?.kind === 'crash'
-      ? errors.findLast(({ kind, node }) => kind === 'crashed' && node === internalFailure.node)
-      : undefined;
-  const race = interruptions.findLast((one) => one.meanwhile === 'same-assignment' && one.timeNs <= untilNs);
-  const line = crash ? errorLine(crash, words) : race && interruptionLine(race, words);
-  const place = line?.calls[0];
-  return line && place ? [{ what: line.what, place: timeline.named(place) }] : [];
+/** Outer calls come before inner ones, and long before short. Lines that an earlier tree has are repeated only as callers. */
+function chosenFrom(trees: readonly Tree[]): ReadonlySet<CallNode> {
+  const all = trees.flatMap(({ calls }) => calls);
+  const fresh = all.filter((call) => all.find((other) => overlap(call, other)) === call);
+  fresh.sort((a, b) => a.callers.length - b.callers.length || b.places.length - a.places.length);
+  // If there is room, each operation has at least its handler.
+  const handlers = trees.flatMap(({ calls, isOperation }) => (isOperation ? calls.slice(0, 1) : []));
+  let chosen = new Set<CallNode>();
+  for (const call of [...fresh, ...handlers]) {
+    const more = chosen.union(new Set([...call.callers, call]));
+    if (more.size <= callsMax) chosen = more;
+  }
+  return chosen;
 }
 
-/** The account has these errors in full, with their lines, so their functions count among the three. */
-function thrownLines(
-  timeline: Timeline,
-  violation: Violation | undefined,
-  language: Language,
-): readonly CertainLine[] {
-  const { run, source, turns } = timeline;
-  const known = [...turns.statements, ...source.errors.flatMap(({ places }) => places)];
-  return programErrors(run, violation).flatMap(({ node, place: text }) => {
-    // A traceback is read without the folders of its files.
-    const [place, ...others] = known.filter(({ file, line }) => `/${file}:${line}`.endsWith(`/${text}`));
-    if (place === undefined || others.some(({ file }) => file !== place.file)) return [];
-    return [{ what: sourceWords[language].reasons.threw(node), place: timeline.named(place) }];
-  });
+function overlap(one: CallNode, other: CallNode): boolean {
+  return one.places.some((a) => other.places.some((b) => a.line === b.line && a.file === b.file));
 }
 
-/** `108–110, 112` */
+/** `108–110, 112`. Of many ranges, the middle ones are left out. */
 function rangesOf(places: readonly Place[]): string {
   const lines = new Set(places.map(({ line }) => line));
-  return [...lines]
+  const ranges = [...lines]
     .filter((line) => !lines.has(line - 1))
     .map((first) => {
       let last = first;
       while (lines.has(last + 1)) last++;
       return last === first ? String(first) : `${first}–${last}`;
-    })
-    .join(', ');
+    });
+  return (ranges.length > rangesMax ? ranges.toSpliced(1, ranges.length - rangesMax + 1, '…') : ranges).join(
+    ', ',
+  );
 }

@@ -6,7 +6,7 @@ import { sourceWords } from './words.ts';
 
 /** `node.py:12 (put)` */
 export function placeText({ file, line, name }: Place): string {
-  return `${visible(file, 80)}:${line}${name === '' ? '' : ` (${visible(name, 40)})`}`;
+  return `${visible(file, 80)}:${line}${name === '' || name.startsWith('<') ? '' : ` (${visible(name, 40)})`}`;
 }
 
 /** Whether one file produced the message and others only sent it, as a web framework does. Then `before` is shown first. */

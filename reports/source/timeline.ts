@@ -1,111 +1,95 @@
-/** Looks up the turns of a program's threads by time, message and operation. */
-import type { Json } from '../../harness/base/json.ts';
-import type { Place, SendSite, SourceTrace, Turn, Turns } from '../../harness/contract/source.ts';
-import type { TimedOperation } from '../data/view.ts';
-import { transitsOf, type Transit } from '../messages/transit.ts';
-import type { FailedRun } from '../story/failedRun.ts';
-import { observationOf } from '../story/observations.ts';
-
-/** What a request sets off may go on for a moment after its response. */
-const aftermathNs = 20e6;
-
-/** `GET /read` of `GET /read/x`, since the rest may be a key. */
-export function routeOf(request: Json | undefined): string | undefined {
-  return typeof request === 'string' ? request.replace(/^([^/]*\/[^/?]*).*/s, '$1') : undefined;
-}
+/** Looks up which statements a node ran during an operation, or for a message. */
+import type { Place, RanStatement, SourceTrace, Turn, Turns } from '../../harness/contract/source.ts';
+import type { Call } from '../messages/calls.ts';
+import { functionOf } from './callTree.ts';
 
 export class Timeline {
-  readonly run: FailedRun;
-  readonly source: SourceTrace;
-  readonly turns: Turns;
-  readonly transits: readonly Transit[];
-  /** Those of `source`, with the names that the turns have for their functions. */
-  readonly sites: readonly SendSite[];
-  private readonly byLine: ReadonlyMap<string, Place>;
-  /** By node and time. */
-  private readonly byInstant = new Map<string, Turn[]>();
+  private readonly source: SourceTrace;
+  private readonly turns: Turns;
+  /** Indexes of the statements at the top level that ran while the cluster started. Most only define things. */
+  private readonly definitions: ReadonlySet<number>;
 
-  constructor(run: FailedRun, source: SourceTrace, turns: Turns) {
-    this.run = run;
+  constructor(source: SourceTrace, turns: Turns) {
     this.source = source;
     this.turns = turns;
-    this.transits = transitsOf(run.trace?.messages ?? []);
-    this.byLine = new Map(turns.statements.map((place) => [`${place.file}:${place.line}`, place]));
-    this.sites = source.sites.map(({ calls, before }) => ({
-      calls: calls.map((place) => this.named(place)),
-      before: before.map((place) => this.named(place)),
-    }));
-    for (const turn of turns.all) {
-      const key = `${turn[0]} ${turn[1]}`;
-      if (!this.byInstant.has(key)) this.byInstant.set(key, []);
-      this.byInstant.get(key)!.push(turn);
-    }
+    const atStart = turns.all.flatMap(([, timeNs, , path]) => (timeNs === 0 ? turns.paths[path]! : []));
+    this.definitions = new Set(atStart.filter((index) => turns.statements[index]!.name === ''));
   }
 
-  /** In a stack, a frame without a name need not be at the top level. */
-  named(place: Place): Place {
-    if (place.name !== '') return place;
-    return this.byLine.get(`${place.file}:${place.line}`) ?? { ...place, name: `<${place.line}>` };
+  /** Each once, in the order in which they first ran. */
+  statementsIn(turns: readonly Turn[]): readonly RanStatement[] {
+    const indexes = new Set(turns.flatMap(([, , , path]) => this.turns.paths[path]!));
+    return [...indexes.difference(this.definitions)].map((index) => this.turns.statements[index]!);
   }
 
-  /** The whole start-up has the time 0, which therefore singles out nothing. */
-  at(node: string, timeNs: number): readonly Turn[] {
-    return timeNs === 0 ? [] : (this.byInstant.get(`${node} ${timeNs}`) ?? []);
-  }
-
-  /** Without the first instant, and with the last. */
-  between(fromNs: number, toNs: number, only?: string): readonly Turn[] {
+  /** With both ends. The whole start-up has the time 0, which therefore belongs to no interval. */
+  between(node: string, fromNs: number, toNs: number): readonly Turn[] {
     return this.turns.all.filter(
-      ([node, timeNs]) => timeNs > fromNs && timeNs <= toNs && (only === undefined || node === only),
+      ([own, timeNs]) => own === node && timeNs > 0 && fromNs <= timeNs && timeNs <= toNs,
     );
   }
 
-  /** The first turn at each arrival. Later ones of that instant are threads that it woke. */
-  receiving({ to, arrivalsNs }: Transit, untilNs: number): readonly Turn[] {
-    return arrivalsNs.flatMap((timeNs) => (timeNs <= untilNs ? this.at(to, timeNs).slice(0, 1) : []));
-  }
-
-  /** The turns that sent what arrived in these. */
-  sendersTo(turns: readonly Turn[]): readonly Turn[] {
-    const instants = new Set(turns.map(([node, timeNs]) => `${node} ${timeNs}`));
-    return this.transits
-      .filter(({ to, arrivalsNs }) => arrivalsNs.some((timeNs) => instants.has(`${to} ${timeNs}`)))
-      .flatMap(({ from, sentNs }) => this.at(from, sentNs));
-  }
-
-  /** The turns of the thread that responded to a client; none if that is not known. */
-  responding(operation: TimedOperation): readonly Turn[] {
-    const { startNs, endNs } = operation;
-    const { node } = observationOf(operation);
+  /** Those of the thread that responded, and of the threads that it started. All of the node's, if it did not respond. */
+  serving(node: string, startNs: number, endNs: number): readonly Turn[] {
+    const turns = this.between(node, startNs, endNs);
     const response = this.source.responses.findLast(
       (one) => one.node === node && one.timeNs > startNs && one.timeNs <= endNs,
     );
     const site = response && this.source.sites[response.site];
-    const last = site?.before[0] ?? site?.calls[0];
-    const { statements, paths } = this.turns;
-    const index = statements.findIndex(({ file, line }) => file === last?.file && line === last.line);
-    const turns = this.between(startNs, endNs, node);
-    const [, , thread] = turns.findLast(([, , , path]) => paths[path]!.includes(index)) ?? [];
-    return turns.filter((turn) => turn[2] === thread);
+    const last = this.lastIn(turns, site?.before[0] ?? site?.calls[0]);
+    if (last === undefined) return turns;
+    const own = new Set(this.statementsIn(ofThreads(turns, [last])).map(functionOf));
+    const started = turns.filter((turn) =>
+      this.statementsIn([turn]).some(({ caller }, at) => at === 0 && caller && own.has(functionOf(caller))),
+    );
+    return ofThreads(turns, [last, ...started]);
   }
 
-  /** The first turn of each process that was started again in this time. */
-  restarts(fromNs: number, toNs: number): readonly Turn[] {
-    return (this.run.trace?.restarts ?? [])
-      .filter(({ timeNs }) => timeNs > fromNs && timeNs <= toNs)
-      .flatMap(({ node, timeNs }) => this.between(timeNs - 1, toNs, node).slice(0, 1));
+  /** For a request that is not among the history's operations. It is taken to have followed the response before it. */
+  lastResponse(untilNs: number): readonly Turn[] {
+    const responses = this.source.responses.filter(({ timeNs }) => timeNs <= untilNs);
+    const last = responses.at(-1);
+    if (last === undefined) return [];
+    const before = responses.findLast(({ timeNs }) => timeNs < last.timeNs);
+    return this.serving(last.node, before?.timeNs ?? 0, last.timeNs);
   }
 
-  /** Those of the events, which are sorted by time, that happened while no operation was in progress. */
-  unprompted<Event>(events: readonly Event[], timeOf: (event: Event) => number): readonly Event[] {
-    const { operations } = this.run;
-    let next = 0;
-    let busyUntilNs = -1;
-    return events.filter((event) => {
-      const timeNs = timeOf(event);
-      for (; next < operations.length && operations[next]!.startNs <= timeNs; next++)
-        busyUntilNs = Math.max(busyUntilNs, operations[next]!.endNs + aftermathNs);
-      return timeNs > busyUntilNs;
-    });
+  /** From the message's arrival to the reply, those of the threads that ran at either moment. */
+  receiving({ sent, reply }: Call): readonly Turn[] {
+    const [arrivedNs] = sent.arrivalsNs;
+    if (arrivedNs === undefined) return [];
+    const ends = [arrivedNs, reply?.sentNs ?? arrivedNs] as const;
+    const turns = this.between(sent.to, ...ends);
+    return ofThreads(
+      turns,
+      turns.filter(([, timeNs]) => ends.includes(timeNs)),
+    );
   }
+
+  /** From the call that sent the message to the arrival of the reply, those of the threads that made that call. */
+  sending({ sent: { from, to, sentNs, stoppedNs }, reply }: Call): readonly Turn[] {
+    const { messages, sites } = this.source;
+    const record = messages.find((one) => one.from === from && one.to === to && one.sentNs === sentNs);
+    const site = record && sites[record.site];
+    const call = this.lastIn(this.between(from, 0, sentNs), site?.calls[0] ?? site?.before[0]);
+    if (call === undefined) return [];
+    const turns = this.between(from, call[1], reply?.arrivalsNs[0] ?? stoppedNs ?? sentNs);
+    return ofThreads(turns, [call]);
+  }
+
+  /** The last turn that ran the statement, or else another of its function: a frame may be at any line of a statement. */
+  private lastIn(turns: readonly Turn[], place: Place | undefined): Turn | undefined {
+    if (place === undefined) return undefined;
+    const lastWith = (isWanted: (other: Place) => boolean): Turn | undefined =>
+      turns.findLast((turn) => this.statementsIn([turn]).some(isWanted));
+    return (
+      lastWith(({ file, line }) => file === place.file && line === place.line) ??
+      lastWith((other) => functionOf(other) === functionOf(place))
+    );
+  }
+}
+
+function ofThreads(turns: readonly Turn[], samples: readonly Turn[]): readonly Turn[] {
+  const threads = new Set(samples.map(([, , thread]) => thread));
+  return turns.filter(([, , thread]) => threads.has(thread));
 }

@@ -7,8 +7,7 @@ import type { Observation } from './witness.ts';
 
 export type Clause = { readonly nodes: readonly string[] } & (
   | { readonly code: 'reached'; readonly write: Observation }
-  | { readonly code: 'missed' | 'paused' | 'unsent' | 'late' | 'after-ack' | 'lagging-service' }
-  | { readonly code: 'repeated'; readonly count: number }
+  | { readonly code: 'missed' | 'paused' | 'unsent' | 'late' | 'repeated' | 'after-ack' | 'lagging-service' }
   /** `unsynced` is what the nodes are known to have lost. */
   | { readonly code: 'crashed'; readonly unsynced: 'this-write' | 'writes' | 'none' }
   | { readonly code: 'asked'; readonly answered: readonly string[] }
@@ -61,8 +60,7 @@ function aboutReader({
   const nodes = [node];
   if (isLate) return [{ code: 'late', nodes }];
   // The writer had the value before any message brought it back.
-  if (deliveries > 1 && missed !== undefined && node !== write.node)
-    return [{ code: 'repeated', nodes, count: deliveries }];
+  if (deliveries > 1 && missed !== undefined && node !== write.node) return [{ code: 'repeated', nodes }];
   const isUnsent =
     wasReachable && missed !== undefined && ![write.node, ...reached, ...missed].includes(node);
   return isUnsent && reached.length > 0 && laggingService === undefined ? [{ code: 'unsent', nodes }] : [];

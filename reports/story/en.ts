@@ -144,7 +144,7 @@ function clause(fact: Clause): string {
   const nodes = listed(fact.nodes);
   switch (fact.code) {
     case 'reached':
-      return `${requestOf(fact.write)} at ${nodeOf(fact.write)} reached ${fact.nodes.length === 0 ? 'no other node' : nodes}`;
+      return `${requestOf(fact.write)} at ${nodeOf(fact.write)} reached ${fact.nodes.length === 0 ? 'no other node before the read began' : nodes}`;
     case 'missed':
       return `it was sent to ${nodes}, but did not arrive before the read`;
     case 'paused':
@@ -156,7 +156,7 @@ function clause(fact: Clause): string {
     case 'after-ack':
       return `${nodes} received it only after it was acknowledged`;
     case 'repeated':
-      return `${nodes} received it ${fact.count} times`;
+      return `${nodes} received it more than once`;
     case 'crashed':
       return `${nodes} ${{ 'this-write': 'lost power before syncing it', writes: 'then lost power, and with it unsynced data', none: 'then went down' }[fact.unsynced]}`;
     case 'asked':
@@ -223,7 +223,7 @@ export const en: Sentences = {
     unchecked: () => 'could not be tested',
     violated: () => 'violation found',
     violation: (guarantee, anomaly, key) =>
-      `${adjective.test(guarantee) ? 'Not' : 'Violates'} ${guarantee}${anomaly === undefined ? '' : `: ${anomaly}`}${key === undefined ? '' : ` on ${key}`}`,
+      `${adjective.test(guarantee) ? 'Not' : 'Violates'} ${guarantee}${anomaly === undefined ? '' : `: ${anomaly}`}${key === undefined ? '' : ` on "${key}"`}`,
     afterPowerLoss: (headline, nodes) => `${headline}, after ${listed(nodes)} lost power`,
   },
   witness,

@@ -185,7 +185,7 @@ function clause(fact: Clause): string {
   const nodes = listed(fact.nodes);
   switch (fact.code) {
     case 'reached':
-      return `${requestOf(fact.write)} en ${nodeOf(fact.write)} ${fact.nodes.length === 0 ? 'no llegó a ningún otro nodo' : `llegó a ${nodes}`}`;
+      return `${requestOf(fact.write)} en ${nodeOf(fact.write)} ${fact.nodes.length === 0 ? 'no llegó a ningún otro nodo antes de empezar la lectura' : `llegó a ${nodes}`}`;
     case 'missed':
       return `se envió a ${nodes}, pero no llegó antes de la lectura`;
     case 'paused':
@@ -197,7 +197,7 @@ function clause(fact: Clause): string {
     case 'after-ack':
       return `no llegó a ${nodes} hasta después de confirmarse`;
     case 'repeated':
-      return `${nodes} la recibió ${fact.count} veces`;
+      return `${nodes} la recibió más de una vez`;
     case 'crashed':
       if (fact.unsynced === 'none') return `después ${fact.nodes.length > 1 ? 'cayeron' : 'cayó'} ${nodes}`;
       return `${nodes} ${lostPower(fact.nodes)} ${fact.unsynced === 'this-write' ? 'antes de sincronizarla con el disco' : 'con datos sin sincronizar'}`;
@@ -266,7 +266,7 @@ export const es: Sentences = {
     unchecked: () => 'no se pudo probar',
     violated: () => 'se encontró una violación',
     violation: (guarantee, anomaly, key) =>
-      `No cumple ${guarantee}${anomaly === undefined ? '' : `: ${anomaly}`}${key === undefined ? '' : ` en ${key}`}`,
+      `No cumple ${guarantee}${anomaly === undefined ? '' : `: ${anomaly}`}${key === undefined ? '' : ` en "${key}"`}`,
     afterPowerLoss: (headline, nodes) => `${headline}, cuando ${listed(nodes)} ${lostPower(nodes)}`,
   },
   witness,

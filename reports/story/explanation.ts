@@ -261,7 +261,9 @@ function adviceOf(
 function describeLostWrite(sentences: Sentences, { lostWrite, diagnosis }: Violation): Row | undefined {
   if (lostWrite === undefined) return undefined;
   const { labels, language } = sentences;
-  const parts = [describeViolation(sentences, lostWrite).replace(/\.$/, '')];
+  // The account does not quote its messages, and so says nothing about them.
+  const untraced = { ...lostWrite, diagnosis: { ...lostWrite.diagnosis, finding: undefined } };
+  const parts = [describeViolation(sentences, untraced).replace(/\.$/, '')];
   const advice = adviceOf(sentences, lostWrite.diagnosis);
   if (advice !== undefined && lostWrite.diagnosis.cause !== diagnosis.cause) {
     parts.push(`${labels.cause}: ${advice.cause}`);
@@ -350,12 +352,13 @@ export function describeViolation(
   { anomaly, diagnosis }: Omit<Violation, 'checkers'>,
 ): string {
   const { witness, breakpoint } = diagnosis;
+  const told = (witness.kind === 'other' && witness.wrongValue) || witness;
   const what =
-    witness.kind === 'other'
+    told.kind === 'other'
       ? capitalised(
-          sentences.other(witness, localized(anomaly, sentences.language).explanation.replace(/\.$/, '')),
+          sentences.other(told, localized(anomaly, sentences.language).explanation.replace(/\.$/, '')),
         )
-      : sentences.witness(witness);
+      : sentences.witness(told);
   const boundary = breakpoint === undefined ? [] : [sentences.breakpoint(breakpoint)];
   return [
     what,
@@ -398,6 +401,9 @@ function describeFault({ faults, fault: sentence }: Sentences, diagnosis: Diagno
   // An imported history may contain faults that have no description here.
   if (!Object.hasOwn(faults, name)) return [];
   const isBlamed = witness.kind !== 'other' && subject.operation === observationsOf(witness)[0]?.operation;
+  // The reason for which the request had to be rejected says the same.
+  const isToBeRejected = witness.kind === 'outcome' && witness.expected === 'rejection';
+  if (isToBeRejected && isBlamed && name === 'isolated' && subject.operation.expected?.since) return [];
   const text = sentence({
     node,
     templates: faults[name as DescribedFault],

@@ -15,7 +15,7 @@ import { endOf, isBefore, isRead, missingFrom, observationOf } from './observati
 import { addedBefore, lookalikeOf, newerThan, onlyWriteOf, writesOf, writtenBy } from './registers.ts';
 import { faultNearWrite } from './relevantFault.ts';
 import { wrongSumOf } from './sums.ts';
-import type { Divergence, Observation, StaleRead, Witness, WrongOutcome } from './witness.ts';
+import type { Divergence, Observation, OtherWitness, StaleRead, Witness, WrongOutcome } from './witness.ts';
 
 /** Anomaly kinds for guarantees under which a read must see every operation that completed before it started. */
 const realTimeKinds: readonly string[] = ['non-linearizable', 'stale-read'];
@@ -57,22 +57,37 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
     const isErased = kills.some(({ erases }) => erases);
     // After an ordinary crash, the write may be lost everywhere, and not just missing at one node.
     if (kills.length > 0 && !isErased) return genericWitness(proof);
-    const update = proof.ofKey.findLast(
-      (each) => each.outcome === 'ok' && !isRead(each) && isBefore(each, request),
-    );
     return {
       kind: 'outcome',
       expected,
       request: observationOf(request),
       ...(seconds && { seconds }),
-      ...(expected === 'repair' && update && { update: observationOf(update) }),
+      ...(expected === 'repair' && updateBefore(request, proof)),
       ...(expected === 'repair' && failsWhenRepeated(request, proof) && { failsWhenRepeated: true }),
       ...(isErased && { isErased, peer: outdatedPeerOf(observationOf(request), bands) }),
     };
   }
   const culprit = culpritOf(proof);
-  const isWrongRead = culprit && isRead(culprit) && culprit.operation.invocation.key === anomaly.key;
-  return (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? genericWitness(proof);
+  if (!culprit || !isRead(culprit) || culprit.operation.invocation.key !== anomaly.key)
+    return genericWitness(proof);
+  const read = observationOf(culprit);
+  const wrongValue: WrongOutcome = {
+    kind: 'outcome',
+    expected: 'repair',
+    request: read,
+    ...updateBefore(culprit, proof),
+  };
+  return (
+    wrongRead(read, proof) ?? {
+      ...genericWitness(proof),
+      ...(anomaly.kind === 'wrong-value' && { wrongValue }),
+    }
+  );
+}
+
+function updateBefore(read: TimedOperation, { ofKey }: Proof): Pick<WrongOutcome, 'update'> {
+  const update = ofKey.findLast((each) => each.outcome === 'ok' && !isRead(each) && isBefore(each, read));
+  return update === undefined ? {} : { update: observationOf(update) };
 }
 
 function failsWhenRepeated(read: TimedOperation, { ofKey }: Proof): boolean {
@@ -82,7 +97,7 @@ function failsWhenRepeated(read: TimedOperation, { ofKey }: Proof): boolean {
 }
 
 /** A generic witness: the proof's operations, culprit first. */
-export function genericWitness(proof: Proof): Witness {
+export function genericWitness(proof: Proof): OtherWitness {
   const culprit = culpritOf(proof);
   const operations = culprit ? [culprit, ...proof.offending.filter((each) => each !== culprit)] : [];
   return { kind: 'other', observations: operations.map(observationOf) };

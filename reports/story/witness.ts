@@ -98,6 +98,8 @@ export interface OtherWitness {
   readonly kind: 'other';
   /** The culprit, then the rest of the checker's proof. */
   readonly observations: readonly Observation[];
+  /** For a read that did not return what a directed test expected. It is told like that of an outdated replica. */
+  readonly wrongValue?: WrongOutcome;
 }
 
 export type Witness = StaleRead | WrongSum | Divergence | GarbageRead | WrongOutcome | OtherWitness;

@@ -31,7 +31,7 @@ describe('power loss on real processes', () => {
     assert.equal(code, 1, stdout + stderr);
     assert.match(
       stdout,
-      /lost write on s0, after n1 lost power\n[^]*\n {2}power loss undid \d+ unsynced bytes\n/,
+      /lost write on "s0", after n1 lost power\n[^]*\n {2}power loss undid \d+ unsynced bytes\n/,
     );
     assert.match(latest('report.html'), /power loss undid \d+ unsynced bytes/);
     const { schedule } = JSON.parse(latest('config.json')) as RunConfig;

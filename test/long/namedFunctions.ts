@@ -1,4 +1,4 @@
-/** For each known mistake of the course: whether the account of its first failing test names a function that was edited. */
+/** For each known mistake of the course: whether the account of its first failing test shows a function that was edited. */
 import { join } from 'node:path';
 import { simulateTests } from '../../harness/campaign/simulateTests.ts';
 import type { ShrunkFailure } from '../../harness/campaign/result.ts';
@@ -13,8 +13,8 @@ import { programsOf } from '../harness/grading/calibration/knownMistakes.ts';
 import { missingFor, pathFor, writeHandIn } from '../harness/grading/units/handIn.ts';
 import { pooled, type Outcome, type Unit } from './unit.ts';
 
-/** A little below the measured share (harness/docs/measurements.md). */
-const shareMin = 0.65;
+/** Some mistakes are in a constant, or are a call that is missing. */
+const shareMin = 0.75;
 
 /** By `file name`, the lines of each Python function without those of the functions in it. The top level has an empty name. */
 function functionsIn(sources: Sources): ReadonlyMap<string, string> {
@@ -77,7 +77,7 @@ async function scored(unit: string): Promise<Outcome> {
   }
   const count = { hits: mistakes.length - missed.length, tries: mistakes.length };
   return {
-    passed: mostNamed <= 3,
+    passed: mostNamed <= 8,
     count,
     figure: `${count.hits} of ${count.tries} named; missed: ${missed.join(', ') || 'none'}`,
   };

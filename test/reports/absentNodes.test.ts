@@ -39,7 +39,7 @@ describe('a node that took no part', () => {
     assert.match(headline, neverFormed);
     assert.match(
       what,
-      /^Before any fault, n2 took no part.* Not linearizable: stale read on x\. n2 returned null/,
+      /^Before any fault, n2 took no part.* Not linearizable: stale read on "x"\. n2 returned null/,
     );
     assert.deepEqual(
       rows.map(({ label }) => label),

@@ -213,3 +213,20 @@ describe('the messages behind two replicas that differ', () => {
     assert.doesNotMatch(messages!.text, /unusable/);
   });
 });
+
+describe('the messages behind a stale read', () => {
+  it('include every delivery that the account names, also to nodes that were not read', () => {
+    const drawing = `
+      p0@n1  |- x: write 7 -|
+      p1@n2                                           |- x: read -> null -|
+    `;
+    const peers = ['n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'];
+    const messages = peers.map((to) => sent(`n1 ${to}`, 2.1, { key: 'x', value: 7 }));
+    const explained = explain(drawing, { model: 'raft', kind: 'non-linearizable', proof: [0, 1], messages });
+    assert.match(explained.what, /reached n2, n3, .* and n9/);
+    assert.deepEqual(
+      linesOf(explained.messages?.text).map((line) => line.slice(14, 16)),
+      peers,
+    );
+  });
+});

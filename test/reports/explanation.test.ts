@@ -21,7 +21,7 @@ describe('the explanation of a stale read', () => {
 
   it('has a headline, what happened, a likely cause and a fix', () => {
     const { headline, what, rows } = explain(missedWrite, deposed);
-    assert.equal(headline, 'Not linearizable: stale read on x');
+    assert.equal(headline, 'Not linearizable: stale read on "x"');
     assert.equal(
       what,
       'n3 returned null after n5 had acknowledged write 2. n3 was partitioned from the majority.',
@@ -37,7 +37,7 @@ describe('the explanation of a stale read', () => {
 
   it('is also given in Spanish', () => {
     const { headline, what, rows } = explain(missedWrite, { ...deposed, language: es });
-    assert.equal(headline, 'No cumple la linealizabilidad: lectura obsoleta en x');
+    assert.equal(headline, 'No cumple la linealizabilidad: lectura obsoleta en "x"');
     assert.equal(
       what,
       'n3 devolvió null cuando n5 ya había confirmado la escritura de 2. n3 estaba aislado de la mayoría.',
@@ -245,7 +245,7 @@ describe('the explanation of a lost write', () => {
       level: 'no-lost-writes',
       model: 'leader-follower',
     });
-    assert.equal(headline, 'Violates write retention: lost write on x');
+    assert.equal(headline, 'Violates write retention: lost write on "x"');
     assert.equal(
       what,
       'n3 did not return 28 in the final read, although n1 had acknowledged add 28. n1 was partitioned from the majority 16 ms after add 28.',
@@ -307,20 +307,20 @@ describe('the crash behind a missing value', () => {
   it('is a power loss that destroyed data, not a node that was down during the write', () => {
     const down = band('disk', 'n3', 0, 2.5);
     const { headline, what, cause } = explain(missedWrite, { bands: [down, powerLoss('n5', 2.6)] });
-    assert.equal(headline, 'Not linearizable: stale read on x, after n5 lost power');
+    assert.equal(headline, 'Not linearizable: stale read on "x", after n5 lost power');
     assert.match(what, /\. n5 lost power and its unsynced data \d+ ms after write 2\.$/);
     assert.equal(cause, undefined, 'other nodes may have had it');
     const traced = { bands: [down, powerLoss('n5', 2.6)], messages: lostCopy('n5', 'n3', 2) };
     assert.equal(explain(missedWrite, traced).cause, 'unsynced-write');
     const harmless = explain(missedWrite, { bands: [down, band('disk', 'n5', 2.6, 2.7)] });
-    assert.deepEqual([harmless.headline, harmless.cause], ['Not linearizable: stale read on x', undefined]);
+    assert.deepEqual([harmless.headline, harmless.cause], ['Not linearizable: stale read on "x"', undefined]);
     assert.equal(explain(missedWrite, { bands: [powerLoss('n2', 2.6)] }).cause, undefined);
   });
 
   it('is not named if the value also went unread through many partitions', () => {
     const cuts = [2.75, 2.8, 2.85, 2.9].map((fromS) => band('partition', 'n1', fromS, fromS + 0.02));
     const { headline, cause } = explain(missedWrite, { bands: [powerLoss('n5', 2.6), ...cuts] });
-    assert.deepEqual([headline, cause], ['Not linearizable: stale read on x', undefined]);
+    assert.deepEqual([headline, cause], ['Not linearizable: stale read on "x"', undefined]);
   });
 
   describe('of a database', () => {

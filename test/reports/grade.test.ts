@@ -71,13 +71,30 @@ describe('the page of a submission', () => {
     assert.match(renderSubmission({ grade, book, language: 'en', evidence }), /Program output.*KeyError: 7/);
   });
 
-  it('lists the functions behind a failure', () => {
+  it('shows the calls behind a failure, and the list that 1.2.0 stored in their place', () => {
+    const tree = { kind: 'source', label: 'In the program', text: '\nn1\n  f (a.py:1)' } as const;
+    assert.match(renderToString(h(Advice, { parts: [tree] })), /<div>n1<\/div><code> {2}f \(a.py:1\)</);
     const part = {
       kind: 'source',
       label: 'In the program',
       text: '\nf (a.py:1): ran\ng (a.py:2): ran',
     } as const;
-    assert.match(renderToString(h(Advice, { parts: [part] })), /<li><code>g \(a.py:2\)<\/code>: ran<\/li>/);
+    assert.match(renderToString(h(Advice, { parts: [part] })), /f \(a.py:1\): ran.*g \(a.py:2\): ran/);
+  });
+
+  it('shows a broken promise beside the loss, with the hint of its item', () => {
+    const brokenPromise = { rule: 'delivered', item: 'handoff' } as const;
+    const uncharged = [{ ...trial, name: 'search', why: 'The write never arrived', brokenPromise }];
+    const lost = itemGrade('levels', 0, { status: 'failed', why: 'A stale read', trials: [trial] });
+    const earned = { ...itemGrade('handoff', 8, { uncharged, hints: ['hint-kept'] }), max: 8 };
+    const pageOf = (...items: (typeof lost)[]): string =>
+      renderSubmission({ grade: submissionGrade('eva', items), book, language: 'en', evidence: new Map() });
+    assert.match(
+      pageOf(lost, earned),
+      /A stale read.*Probably the same mistake.*never arrived.*hint-kept.*<\/article>.*despite the violation/s,
+    );
+    assert.doesNotMatch(pageOf(lost, earned), /costs no points/);
+    assert.match(pageOf(earned), /costs no points.*never arrived/s);
   });
 
   it('shows what failed in a withheld item', () => {
@@ -307,7 +324,7 @@ describe('the page of a submission', () => {
     ]);
     assert.match(
       renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() }),
-      /a\.py:4: <code>TypeError: &lt;b><\/code>.*a lot.*<li>a\.py:4 merge\(x\)<.*a little/s,
+      /a\.py:4: <code>TypeError: &lt;b><\/code>.*a lot.*<div>a\.py:4 merge\(x\)<.*a little/s,
     );
     assert.match(
       feedbackOf(lost, 'en'),

@@ -162,12 +162,12 @@ describe('the messages around a violation', () => {
     const notInTime = 'it was sent to n3, but did not arrive before the read';
     for (const [lines, expected] of [
       [[toN2, toN3], `reached n2; ${notInTime}`],
-      [[toN3], `reached no other node; ${notInTime}`],
-      [[], 'reached no other node'],
+      [[toN3], `reached no other node before the read began; ${notInTime}`],
+      [[], 'reached no other node before the read began'],
       [[toN2], 'reached n2; no node sent it to n3 before the read'],
       [[toN2, late], 'reached n2; n3 received it only during the read'],
       [[arrived], 'reached n3'],
-      [[arrived, again], 'reached n3; n3 received it 2 times'],
+      [[arrived, again], 'reached n3; n3 received it more than once'],
     ] as const)
       assert.equal(findingFor(lost, [...lines, answered]), `Add 7 at n1 ${expected}.`);
     const killed = [...lost, nemesis(200, 'start-kill', ['n3']), nemesis(300, 'stop-kill', ['n3'])];

@@ -33,7 +33,7 @@ describe('the report of a run', () => {
 
   it('names the checked guarantee that is violated, and shows the repro command', () => {
     const html = renderReport(invalid);
-    assert.match(html, /<h1>Not linearizable: stale read on k1<\/h1>/);
+    assert.match(html, /<h1>Not linearizable: stale read on &quot;k1&quot;<\/h1>/);
     assert.ok(decoded(html).includes(invalid.results.repro));
   });
 
@@ -62,8 +62,8 @@ describe('the report of a run', () => {
     };
     const checkers = { 'set-full': { valid: false, anomalies, stats: {} } as const };
     const html = renderReport({ ...invalid, results: { ...results, guarantee: further, checkers } });
-    assert.match(html, /<h1>Violates the rules of a set: stale read on k1<\/h1>/);
-    assert.match(html, /<title>Violates the rules of a set: stale read on k1 · /);
+    assert.match(html, /<h1>Violates the rules of a set: stale read on &quot;k1&quot;<\/h1>/);
+    assert.match(html, /<title>Violates the rules of a set: stale read on "k1" · /);
   });
 
   it('shows the claim, its substitute checks, and the metrics of the run', () => {

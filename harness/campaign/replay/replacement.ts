@@ -95,7 +95,7 @@ function folderOf(submission: string): string {
 }
 
 /** Malformed rules are passed on, and reported when they are applied. */
-function mergedRules(stored: string | undefined, given: string): string {
+export function mergedRules(stored: string | undefined, given: string): string {
   const merged = {};
   for (const text of [stored ?? '{}', given]) {
     const { value, syntaxErrors } = parseHandwritten(text);

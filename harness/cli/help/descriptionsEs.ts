@@ -62,6 +62,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'your program; the same as giving its path': 'tu programa; equivale a indicar su ruta',
   'read this file instead of submission.json': 'lee este archivo en vez de submission.json',
   'override fields of submission.json': 'sustituye campos de submission.json',
+  'with --test: check the promises of this item of rubric.yaml':
+    'con --test: comprueba las promesas de este criterio de rubric.yaml',
   'the operations that clients run': 'las operaciones que hacen los clientes',
   'the guarantee to check': 'la garantía que se comprueba',
   'number of clients': 'número de clientes',

@@ -17,7 +17,7 @@ import { reporterFlag } from '../reporters.ts';
 import { addAlias, addFlags, commonFlags, flag } from '../sharedFlags.ts';
 
 /** Flags that are not settings themselves. */
-const otherFlags = new Set(['json', 'reporter', 'language', 'repeat']);
+const otherFlags = new Set(['json', 'reporter', 'language', 'repeat', 'item']);
 
 export function addRunFlags(command: Command): Command {
   const { concurrency, rate, timeLimitSeconds } = runDefaults;
@@ -38,6 +38,7 @@ export function addRunFlags(command: Command): Command {
       flag('submission', { byDefault: 'the nearest submission.json' }),
       flag('manifest'),
       flag('rules'),
+      flag('item'),
       nodesFlag(),
     ],
     'Workload:': [

@@ -11,6 +11,7 @@ import { flagArgs } from '../../text/flags.ts';
 import { doctorCommand } from '../doctor.ts';
 import { exitCodeOf } from '../exitCode.ts';
 import { listCommand } from '../list.ts';
+import { itemRules } from '../itemFlag.ts';
 import { noteUnrevealedBug } from '../modelFlags.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
@@ -45,10 +46,15 @@ export function jepsenCommand(): Command {
     .addCommand(doctorCommand(), { hidden: true });
 }
 
-async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Promise<void> {
+async function jepsen(
+  _path: unknown,
+  flags: OutputFlags & { readonly item?: string },
+  command: Command,
+): Promise<void> {
   const { language } = flags;
   const words = jepsenWords[language];
-  const settings = { ...settingsIn(command), language };
+  const typed = settingsIn(command);
+  const settings = { ...typed, ...(await itemRules(flags.item, typed)), language };
   warnOfUnusedLoad(settings, language);
   if (settings.test === 'all') return (await import('./allTests.ts')).runAllTests(settings, flags);
   const { repeat = 1 } = settings;

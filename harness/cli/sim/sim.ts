@@ -12,6 +12,7 @@ import { simProfiles } from '../../campaign/trials/profiles.ts';
 import { effectiveOptions } from '../../campaign/userOptions.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
+import { itemRules } from '../itemFlag.ts';
 import { addMaelstromAliases, concurrencyFlag, maelstromFlags, nodesFlag } from '../maelstromFlags.ts';
 import { modelFlags, noteUnrevealedBug } from '../modelFlags.ts';
 import { argumentSettings } from '../pathArgument.ts';
@@ -30,6 +31,7 @@ interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
   readonly bin?: string;
   readonly sandbox?: boolean;
   readonly debug?: string;
+  readonly item?: string;
   readonly failFast?: boolean;
 }
 
@@ -70,6 +72,7 @@ function addSimFlags(command: Command): Command {
       flag('system'),
       flag('manifest'),
       flag('rules'),
+      flag('item'),
       flag('sandbox'),
       new Option(
         '--native',
@@ -109,14 +112,18 @@ function addSimFlags(command: Command): Command {
       new Option('--exact', 'with --replay: do not try the original seed and other timings'),
       new Option('--debug <node>', 'with --replay: run this node under gdb, or under pdb for Python'),
     ],
-    'Output:': [
-      flag('out', { help: 'where the first failure is stored', byDefault: 'runs' }),
-      new Option('--no-shrink', 'store the first failure without shrinking it'),
-      new Option('--no-store', 'do not shrink or store the first failure'),
-      reporterFlag(),
-      flag('json'),
-    ],
+    'Output:': outputFlags(),
   });
+}
+
+function outputFlags(): Option[] {
+  return [
+    flag('out', { help: 'where the first failure is stored', byDefault: 'runs' }),
+    new Option('--no-shrink', 'store the first failure without shrinking it'),
+    new Option('--no-store', 'do not shrink or store the first failure'),
+    reporterFlag(),
+    flag('json'),
+  ];
 }
 
 const examples = `Examples:
@@ -138,7 +145,7 @@ Models, options and bugs: npm run list
 Manual: harness/docs/simulation.md`;
 
 async function simulateCampaign(_path: unknown, given: Flags, command: Command): Promise<void> {
-  const { json, language, reporter, debug, bin, sandbox = false, failFast = false, ...flags } = given;
+  const { json, language, reporter, debug, bin, item, sandbox = false, failFast = false, ...flags } = given;
   if (failFast && (flags.test !== undefined || flags.replay !== undefined))
     throw new UsageError(message('fail-fast-needs-campaign'));
   const output = { json, language, reporter };
@@ -148,7 +155,13 @@ async function simulateCampaign(_path: unknown, given: Flags, command: Command):
     ...argumentSettings(command),
     ...(bin !== undefined && { maelstrom: bin, isBin: true as const }),
   };
-  const options = effectiveOptions({ ...flags, ...selected, ...(sandbox && { isolation: 'sandbox' }) });
+  const rules = await itemRules(item, { ...flags, ...selected });
+  const options = effectiveOptions({
+    ...flags,
+    ...selected,
+    ...rules,
+    ...(sandbox && { isolation: 'sandbox' }),
+  });
   if (debug !== undefined) return runDebugger(debug, options, output);
   const why = sandbox ? whyNoOfflineSandbox() : null;
   if (why !== null) throw new UsageError(message('cli.no-sandbox', { why }));

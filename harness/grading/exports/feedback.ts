@@ -43,7 +43,7 @@ export function itemResult(item: ItemGrade, grade: SubmissionGrade, language: st
   return decision === undefined ? itemFeedback(item, language) : decisionText(decision, language);
 }
 
-/** The points, the program's errors, the reason and the suggested fix. The deciding messages and the source follow in further lines. */
+/** The points, the program's errors, the reason and the suggested fix. The program's calls and the deciding messages follow in further lines. */
 export function itemFeedback(item: ItemGrade, language: string): string {
   const words = gradeWords(language);
   const why =

@@ -5,6 +5,7 @@ import {
   type CampaignOptions,
   type RepeatedSeeds,
 } from '../../campaign/campaign.ts';
+import type { GradedTrial } from '../../contract/grading.ts';
 import { message, rewritten, type Phrase } from '../../contract/messages/index.ts';
 import type { TrialContext } from '../trials/runTrial.ts';
 import { studentCommand } from '../trials/studentCommand.ts';
@@ -26,8 +27,9 @@ export function repeatLine(
   options: SimRun['options'],
   seeds: RepeatedSeeds,
   { studentOptions }: Context,
+  broken?: GradedTrial['brokenPromise'],
 ): string {
-  return studentCommand(simReproLine(options, seeds), studentOptions);
+  return studentCommand(simReproLine(options, seeds), studentOptions, broken);
 }
 
 /** Without the grader's paths, and without the advice for users of `sim` that follows it. */

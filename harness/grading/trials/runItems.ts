@@ -247,7 +247,7 @@ class ItemsRun {
     const trial = isMeasurement ? this.paceTrials.get(item) : context.trials.find((one) => one.name === name);
     const statement = statementOfTest(this.paper.rubric, this.itemOf(needed), name);
     const isJudged = statement !== undefined && context.program.submission !== undefined;
-    return { trial: trial!, context: isJudged ? judgedBy(statement, context) : context };
+    return { trial: trial!, context: isJudged ? judgedBy(this.paper.rubric, statement, context) : context };
   }
 
   private contextOf({ item: id, name, crashes, isUnavailable }: NeededTrial): ItemContext & ItemTrials {
@@ -312,16 +312,21 @@ function searchJob(rubric: Rubric, { items, promises, seedToShrink }: Search, co
       seedToShrink === undefined
         ? { ...trial, skipsShrinking: true }
         : { ...simulated, runtimes: ['sim'], seeds: { first: seedToShrink, count: 1 } },
-    context: judgedBy(statement, context, seedToShrink),
+    context: judgedBy(rubric, statement, context, seedToShrink),
   };
 }
 
-function judgedBy(statement: Statement, context: ItemContext, seedToShrink?: number): ItemContext {
+function judgedBy(
+  rubric: Rubric,
+  statement: Statement,
+  context: ItemContext,
+  seedToShrink?: number,
+): ItemContext {
   const { program, studentOptions = {}, identity } = context;
   return {
     ...context,
     program: withStatement(program, statement),
-    studentOptions: withStatement(studentOptions, statement),
+    studentOptions: { ...withStatement(studentOptions, statement), rubric },
     identity: [...identity, JSON.stringify([statement, seedToShrink])],
   };
 }

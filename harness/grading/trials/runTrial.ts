@@ -43,7 +43,7 @@ import type { EquippedProgram } from '../toolchain/tools.ts';
 import { explanations } from './explanations.ts';
 import { disturbedFinding, outcomeOf, paceEvidence, promiseEvidence, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
-import { studentCommand } from './studentCommand.ts';
+import { studentCommand, type StudentOptions } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 import { removeUnchangedFiles } from './unchangedFiles.ts';
 import { isFunction } from '../rubrics/functions.ts';
@@ -68,7 +68,7 @@ export interface TrialContext {
   /** Aborts at the deadline for the whole grading run. */
   readonly deadline?: AbortSignal | undefined;
   /** Overrides of `program` for the command that the student runs. */
-  readonly studentOptions?: TrialOptions;
+  readonly studentOptions?: StudentOptions;
   /** The first attempt at this trial was inconclusive. */
   readonly isRetry?: boolean;
   /** Asked after the run: whether the work on other submissions may have slowed it. */
@@ -164,7 +164,7 @@ async function runAndJudge(
         explanation: relativePaths(results.problem, results.problem.explanation),
       }),
     }),
-    repeat: studentCommand(results.repro, context.studentOptions),
+    repeat: studentCommand(results.repro, context.studentOptions, promiseEvidence(results).brokenPromise),
     ...(outcome !== 'held' && { evidence: relative(context.out, folder) }),
   });
 }

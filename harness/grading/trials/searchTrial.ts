@@ -3,8 +3,8 @@ import type { Rubric, RubricItem } from '../../contract/grading.ts';
 import {
   searchName,
   type Conditions,
+  type ItemPromise,
   type RuleName,
-  type StatedPromise,
   type Statement,
 } from '../../contract/statement.ts';
 import { isFunction } from '../rubrics/functions.ts';
@@ -127,9 +127,9 @@ export function withDrawnRealRuns(program: TrialOptions): TrialOptions {
   return withStatement(program, { ...statement, drawsRealRuns: true });
 }
 
-/** The same search with the promises of only one rule, which is enough to repeat a run that broke it. */
-export function forRule(program: TrialOptions, rule: string): TrialOptions {
-  return withOnlyPromises(program, (promise) => promise.rule === rule) ?? program;
+/** The same search with the promises of only one item, which is enough to repeat a run that broke one of them. */
+export function forItem(program: TrialOptions, item: string): TrialOptions {
+  return withOnlyPromises(program, (promise) => promise.item === item) ?? program;
 }
 
 /** The same search with only the promises that a slow machine cannot break. Undefined if that leaves none. */
@@ -142,7 +142,7 @@ export function withoutTimedPromises(program: TrialOptions): TrialOptions | unde
 
 function withOnlyPromises(
   program: TrialOptions,
-  isKept: (promise: StatedPromise) => boolean,
+  isKept: (promise: ItemPromise) => boolean,
 ): TrialOptions | undefined {
   const { statement } = JSON.parse(program.rules ?? '{}') as { statement?: Statement };
   const promises = statement?.promises.filter(isKept) ?? [];

@@ -39,8 +39,11 @@ export class Executed {
         return this.recorder?.enter(node, { calls: this.placesOf(note[1]), before: this.placesOf(note[2]) });
       case 'handler':
         return this.recorder?.handled(node, note[1] ?? undefined);
-      case 'turn':
-        return this.recorder?.ran(node, note[1], this.placesOf(note[2], turnLinesMax));
+      case 'turn': {
+        const [caller] = this.placesOf(note[3]);
+        const statements = this.placesOf(note[2], turnLinesMax).map((place) => ({ ...place, caller }));
+        return this.recorder?.ran(node, note[1], statements);
+      }
       case 'interrupted':
         return this.recorder?.interrupted(node, note[1], this.placesOf(note[2]));
       case 'meanwhile':

@@ -9,8 +9,8 @@ export type SourceNote =
   | readonly ['site', calls: readonly Frame[], before: readonly Frame[]]
   /** Follows the site of a response. */
   | readonly ['handler', last: StatementMoment | null]
-  /** Statements that a thread has run in this step. */
-  | readonly ['turn', thread: number, statements: readonly Frame[]]
+  /** Statements that a thread has run in this step. `caller` has at most one frame. */
+  | readonly ['turn', thread: number, statements: readonly Frame[], caller: readonly Frame[]]
   | readonly ['caught' | 'crashed', error: string, frames: readonly Frame[]]
   /** `elsewhere` is the line of a library or a compiled program, such as `raft.log:12`, or empty. */
   | readonly ['uncaught', error: string, frames: readonly Frame[], elsewhere: string, message?: string]
@@ -37,6 +37,7 @@ export function isSourceNote(note: unknown): note is SourceNote {
     case 'uncaught':
       return isName(first) && areFrames(second) && isName(third) && isName(fourth);
     case 'turn':
+      return Number.isSafeInteger(first) && areFrames(second) && areFrames(third);
     case 'interrupted':
       return Number.isSafeInteger(first) && areFrames(second);
     case 'meanwhile':

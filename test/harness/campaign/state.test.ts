@@ -95,7 +95,7 @@ describe('a program that serves its state', function () {
     const replayed = await runCommand(['sim', '--replay', failure.folder ?? '', '--out', out]);
     assert.equal(replayed.code, 1);
     assert.match(replayed.stdout, /one-vote-per-term/);
-    assert.match(replayed.stdout, /In the program:\s.*\w+\.mjs:\d+.*n\d\sran\sit/s);
+    assert.match(replayed.stdout, /In the program:\n +[\d.]+ s +n\d, .*\n.*\w+\.mjs:\d+/);
   });
 
   it('shows the invariant that broke before a crash', async () => {

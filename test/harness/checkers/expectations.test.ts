@@ -69,7 +69,7 @@ describe('the expectations checker', () => {
     const [rejected] = verdictOf({ type: 'fail', error: '503 no quorum' }, 'answer').anomalies;
     assert.equal(
       rejected?.explanation,
-      'write 1 on x at n1 (process 0, ops 0–1) was rejected (503 no quorum), although a majority was out of reach',
+      'write 1 on "x" at n1 (process 0, ops 0–1) was rejected (503 no quorum), although a majority was out of reach',
     );
   });
 

@@ -95,7 +95,7 @@ describe('the playground in a browser', function () {
 
   it('stops at a stale read that clicks produced, and saves a scenario with the same history', async () => {
     await readBehindPartition('follower');
-    assert.equal(await textOf('.verdict.invalid h2'), 'Not linearizable: stale read on x');
+    assert.equal(await textOf('.verdict.invalid h2'), 'Not linearizable: stale read on "x"');
     assert.deepEqual(await textsOf('.events .offending > span'), ['x: write 1', 'x: read → null']);
     assert.deepEqual(await textsOf('.events .culprit > b'), ['n3']);
     assert.ok(await button('Step').isDisabled());

@@ -101,7 +101,7 @@ describe('the lessons', () => {
       playground.play(session.endUs);
       return violationOf(playground.session, playground.verdict.results).explain(en);
     };
-    assert.match(explained(session.setup)?.headline ?? '', /lost write on x/);
+    assert.match(explained(session.setup)?.headline ?? '', /lost write on "x"/);
     const cause = explained({ ...session.setup, guarantee: 'linearizable' })?.rows[0];
     assert.match(cause?.text ?? '', /acknowledged before it had reached enough followers/);
   });

@@ -20,13 +20,13 @@ export const promiseMessages = {
   'promise.request': entry<RequestParts>({
     en: ({ f, value, key, node, level, omits, isOfLog }) => {
       const what =
-        { write: `write of ${value} to ${key}`, add: `increment by ${value}` }[f] ?? `read of ${key}`;
+        { write: `write of ${value} to "${key}"`, add: `increment by ${value}` }[f] ?? `read of "${key}"`;
       const option = omits === null ? level && ` (level ${level})` : ` (without "${omits}")`;
       return `${what} ${isOfLog ? 'in the log of' : 'at'} ${node}${option ?? ''}`;
     },
     es: ({ f, value, key, node, level, omits, isOfLog }) => {
       const what =
-        { write: `escritura de ${value} en ${key}`, add: `suma de ${value}` }[f] ?? `lectura de ${key}`;
+        { write: `escritura de ${value} en "${key}"`, add: `suma de ${value}` }[f] ?? `lectura de "${key}"`;
       const option = omits === null ? level && ` (nivel ${level})` : ` (sin "${omits}")`;
       return `${what} ${isOfLog ? 'en el log de' : 'en'} ${node}${option ?? ''}`;
     },

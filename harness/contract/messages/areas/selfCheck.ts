@@ -10,6 +10,17 @@ export const selfCheckMessages = {
     en: ({ file, why }) => `${file} was not used: ${why}`,
     es: ({ file, why }) => `No se usó ${file}: ${why}`,
   }),
+  'self-check.no-rubric': entry<Texts<'file'>>({
+    en: ({ file }) => `--item needs your teacher's ${file}. Put it in the program's folder or its parent`,
+    es: ({ file }) =>
+      `--item necesita el ${file} de tu docente. Ponlo en la carpeta del programa o en la que la contiene`,
+  }),
+  'self-check.no-item': entry<Texts<'file' | 'item'>>({
+    en: ({ file, item }) =>
+      `${file} has no item ${item} with promises for this --test. Copy the whole command from your report`,
+    es: ({ file, item }) =>
+      `${file} no tiene un criterio ${item} con promesas para este --test. Copia el comando completo de tu informe`,
+  }),
   'self-check.overridden': entry<Texts<'flag'>>({
     en: ({ flag }) => `${flag} changes what is tested`,
     es: ({ flag }) => `${flag} cambia lo que se prueba`,

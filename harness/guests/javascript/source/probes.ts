@@ -169,11 +169,11 @@ function handlesErrors({ callee, arguments: all = [] }: Syntax, argument: Syntax
   return all[0]?.value === 'error' || /^(e|err|error)\d*$/.test(argument.params[0]?.name ?? '');
 }
 
-/** A callback goes by the name of the function around it. */
+/** A callback goes by the name of the function around it, or else by a number, as in `<12>`. */
 function scopeOf({ id, key, loc, async }: Syntax, parent: Syntax, outer: Scope): Scope {
   const isFileWrapper = outer.line === 0 && typeof key?.value === 'string' && /\.\w+$/.test(key.value);
   if (isFileWrapper) return outer;
   const kept = parent.callee?.name === '__name' ? parent.arguments?.[1]?.value : undefined;
   const name = typeof kept === 'string' ? kept : (id?.name ?? key?.name ?? outer.name);
-  return { name, line: loc.start.line, isAsync: async === true };
+  return { name: name || `<${loc.start.line}>`, line: loc.start.line, isAsync: async === true };
 }

@@ -140,10 +140,8 @@ export class Tracer {
     const { frame, scope } = this.code.probes[id]!;
     this.marks[id] = 1;
     // Nothing tells a guest that its step ends, so each statement is reported at once.
-    if (!this.noted.has(id) && !this.hasEnded) {
-      const name = scope.name === '' && scope.line !== 0 ? `<${scope.line}>` : scope.name;
-      this.machine.note(['turn', 0, [[frame[0], frame[1], name]]]);
-    }
+    if (!this.noted.has(id) && !this.hasEnded)
+      this.machine.note(['turn', 0, [frame], this.callerOf(scope.line)]);
     this.noted.add(id);
     if (this.hasResponded) this.trail.clear();
     this.hasResponded = false;
@@ -154,6 +152,17 @@ export class Tracer {
       this.define(hooks.ran, this.marks);
     }
     return true;
+  }
+
+  /** The function that called or awaits this one. The stack of a promise's hook is that of another function. */
+  private callerOf(functionLine: number): readonly Frame[] {
+    const [own, ...callers] = this.stack();
+    if (own?.functionLine !== functionLine) return [];
+    // The top level has no name, and neither has a function without statements.
+    return callers
+      .map(({ frame }) => frame)
+      .filter(([, , name]) => name !== '')
+      .slice(0, 1);
   }
 
   /** The `return` of an async function may take effect many steps after it began. */

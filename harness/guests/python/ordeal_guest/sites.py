@@ -35,8 +35,8 @@ is_on = False
 _has_messages_on_stdout = False
 _statement_count = 0
 _trail_numbers = itertools.count()
-# By the number of a trail: the statements that it has run in this step, in the order in which each first ran.
-_turns: dict[int, dict[tuple[CodeType, int], None]] = {}
+# By the number of a trail: the statements that it has run in this step, in the order in which each first ran, with its caller.
+_turns: dict[int, dict[tuple[CodeType, int], list[Frame]]] = {}
 # The debugger's: what to call with the frame, before the statement of this moment runs.
 stops: dict[Moment, Callable[[FrameType], None]] = {}
 
@@ -141,8 +141,9 @@ def note_response() -> None:
 
 
 def _note_turns() -> None:
-    for number, places in _turns.items():
-        host.emit("note", ["turn", number, frames_of(places, TURN_LINES_MAX)])
+    for number, callers in _turns.items():
+        for caller, places in itertools.groupby(itertools.islice(callers, TURN_LINES_MAX), callers.get):
+            host.emit("note", ["turn", number, frames_of(places, TURN_LINES_MAX), caller])
     _turns.clear()
 
 
@@ -196,9 +197,9 @@ def _is_written(path: str) -> bool:
     return patching.is_own_file(path) and not statements.is_generated(path)
 
 
-def _stack() -> list[tuple[CodeType, int]]:
+def _stack(innermost: FrameType | None = None) -> list[tuple[CodeType, int]]:
     places = []
-    for frame, line in traceback.walk_stack(sys._getframe(1)):
+    for frame, line in traceback.walk_stack(innermost or sys._getframe(1)):
         code = frame.f_code
         if _is_written(code.co_filename):
             places.append((code, line))
@@ -218,6 +219,11 @@ def _new_trail() -> _Trail:
     return _Trail([(path, line, name) for path, line, name in calls() if name])
 
 
+def _caller_of(frame: FrameType) -> list[Frame]:
+    """The program's function that called this one, or else started its thread or task. Empty if there is none."""
+    return [one for one in frames_of(_stack(frame)[1:]) + _trail().started_by if one[2]][:1]
+
+
 def _on_statement(frame: FrameType) -> None:
     global _statement_count
     if kernel.is_frozen:
@@ -232,7 +238,9 @@ def _on_statement(frame: FrameType) -> None:
         return
     trail = _trail()
     if code.co_flags & _IS_FUNCTION or code.co_name == "<module>":
-        _turns.setdefault(trail.number, {})[code, frame.f_lineno] = None
+        callers = _turns.setdefault(trail.number, {})
+        if (code, frame.f_lineno) not in callers:
+            callers[code, frame.f_lineno] = _caller_of(frame)
     if code.co_flags & _IS_FUNCTION and not code.co_name.endswith("__"):
         trail.ran(code, frame.f_lineno, moment)
 

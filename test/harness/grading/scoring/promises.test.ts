@@ -200,7 +200,7 @@ describe('marking with a search', () => {
     const lines = graded({ broken: ['medium/fresh'] }).grades.map((grade) =>
       evidenceLine(grade, gradeWords('en')),
     );
-    assert.match(lines[0]!, /^Real processes: write-and-read\. The search of its promises was not completed/);
+    assert.match(lines[0]!, /^Real processes: write-and-read\. Evidence: /);
     assert.match(lines[2]!, /^Simulated: search\./);
   });
 });

@@ -1,6 +1,6 @@
 /** A broken promise, from the grading to the commands that show it again. */
 import assert from 'node:assert/strict';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { textIn, type Rubric } from '../../../../harness/contract/grading.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
@@ -45,10 +45,15 @@ describe('the search of a counter that shares nothing', () => {
     assert.match(textIn(why, 'es'), spanish);
     const steps = advice!['en']!.filter(({ label }) => /^[\d…]/.test(label));
     assert.match(steps.map(({ text }) => text).join('\n'), /^.*increment by.*\n.*read of.*$/);
-    assert.match(advice!['es']![steps.length - 1]!.label, /^\d+,\d{3} s ✗$/);
+    assert.match(advice!['es']!.findLast(({ label }) => /^\d/.test(label))!.label, /^\d+,\d{3} s ✗$/);
 
     const run = join(folder(), 'grades', evidence);
     assert.match(readFileSync(join(run, 'report.html'), 'utf8'), /broke a promise/);
+    assert.match(
+      repeat,
+      /^npx --no-install ordeal sim \. --item shares --rules \S{18} --test search --seed \d+ \S+ \S+$/,
+    );
+    writeFileSync(join(program, 'rubric.yaml'), JSON.stringify(rubric));
     const flags = repeat.replace('npx --no-install ordeal sim . ', '').replaceAll("'", '').split(' ');
     // Before shrinking, the node has increments of its own.
     const unshrunk = /devolvió\s+\d+,\s+aunque\s+se\s+habían\s+confirmado\s+incrementos/;
@@ -145,9 +150,10 @@ describe('the search of a counter whose nodes exit after a few seconds', () => {
     const { status, why = '', trials } = graded!.items[0]!;
     assert.deepEqual([status, graded!.score], ['failed', 1], textIn(why, 'en'));
     assert.match(textIn(why, 'en'), /n\d (crashed|exited)/);
+    // The flag stands for a statement without the hidden item.
     assert.match(
       trials.at(-1)!.repeat,
-      /"patience":8,"promises":\[{"rule":"answered","seconds":7,"item":"responds"}]/,
+      / sim \. --item responds --rules '\{"durable":true\}' --test search /,
     );
   });
 });
