@@ -89,6 +89,7 @@ ${tableStyle}
 td.text small{display:block}
 .figures td.text{white-space:normal;min-width:11rem}
 .bars-table td{min-width:3.6rem}
+.bars-table tbody th{min-width:10.5rem}
 .bars-table :is(td.claim,td.missing),#failures td small{white-space:normal}
 .bars-table td.claim{min-width:7.5rem}
 .bars-table thead th{white-space:normal;vertical-align:bottom;overflow-wrap:normal}
