@@ -22,13 +22,13 @@ export async function withProgramNetwork(
   return (await systemNetwork(system)) === 'netns' ? { ...config, latency: programNetwork } : config;
 }
 
-/** The system's own quorum settings, unless the user chose options, or the `baseline` measured only the system's defaults. */
+/** The system's own quorum settings, unless the user chose options or a single node, or the `baseline` measured only the system's defaults. */
 export function withComparison(
   config: BenchConfig,
   loaded: SystemUnderTest | undefined,
   baseline: Pick<BenchResults, 'subjects'> | undefined,
 ): BenchConfig {
-  const isChosen = config.set.length + config.sweep.length > 0;
+  const isChosen = config.set.length + config.sweep.length > 0 || config.nodes === 1;
   const isBaselinePlain = baseline?.subjects.every(
     ({ subject }) => Object.keys(subject.options).length === 0,
   );

@@ -80,6 +80,7 @@ describe('a benchmark plan', () => {
     const { set, sweep } = withComparison(config, target, undefined);
     assert.deepEqual([set, sweep], [['reads=any'], ['wait=0,1,2,3,4']]);
     assert.deepEqual(withComparison({ ...config, set: ['wait=1'] }, target, undefined).sweep, []);
+    assert.deepEqual(withComparison({ ...config, nodes: 1 }, target, undefined).sweep, []);
     assert.deepEqual(withComparison(config, target, results(subject('redis', {}))), config);
   });
 
