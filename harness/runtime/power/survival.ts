@@ -59,10 +59,20 @@ function partlyWritten(
     flipBit(prng.int(kept.length, content.length));
     return content;
   }
-  // The file ends anywhere in its new part, in which sectors that never arrived read as zeros.
-  const size = prng.int(kept.length, content.length + 1);
+  // In its new part, sectors that never arrived read as zeros.
+  const size = tornEnd(kept.length, content.length, prng);
   damageSectors(Buffer.alloc(size), kept.length);
   return content.subarray(0, size);
+}
+
+/**
+ * Where a file that grew ends after a tear. Half of the time its size has reached the disk before its data, and otherwise the end of
+ * a sector is as likely as all other places. A uniform choice would seldom leave a record its full length, where only a checksum helps.
+ */
+function tornEnd(from: number, to: number, prng: Pick<Prng, 'int'>): number {
+  if (prng.int(0, 2) === 0) return to;
+  const end = prng.int(from, to + 1);
+  return prng.int(0, 2) === 0 ? end : Math.max(from, end - (end % sectorBytes));
 }
 
 function* sectorsBetween(from: number, to: number): Iterable<readonly [start: number, end: number]> {

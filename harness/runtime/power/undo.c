@@ -55,7 +55,15 @@ static long long undo_overwrites(int fd, const File *file, off_t kept_size, Dama
   return lost;
 }
 
-/* A torn file ends anywhere in its new part, in which sectors that never arrived read as zeros. */
+/* At its full length, at the end of a sector, or anywhere. */
+static off_t torn_end(off_t from, off_t to) {
+  if (random_below(2) == 0) return to;
+  off_t end = from + random_below(to - from + 1);
+  if (random_below(2) == 0) return end;
+  return end - smaller(end % SECTOR_BYTES, end - from);
+}
+
+/* In the new part of a torn file, sectors that never arrived read as zeros. */
 static long long undo_growth(int fd, off_t kept_size, off_t size, Damage damage, bool *is_torn) {
   static const char zeros[SECTOR_BYTES];
   if (size == kept_size) return 0;
@@ -64,7 +72,7 @@ static long long undo_growth(int fd, off_t kept_size, off_t size, Damage damage,
     *is_torn = true;
     return 1;
   }
-  off_t end = kept_size + (damage == TEAR ? random_below(smaller(size - kept_size, TORN_BYTES_MAX) + 1) : 0);
+  off_t end = damage == TEAR ? torn_end(kept_size, smaller(size, kept_size + TORN_BYTES_MAX)) : kept_size;
   must(ftruncate(fd, end), "truncate");
   *is_torn |= end > kept_size;
   long long lost = size - end;
