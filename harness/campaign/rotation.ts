@@ -12,6 +12,7 @@ import { suits } from './trials/ownFaults.ts';
 import {
   bytes,
   conflicts,
+  disks,
   failover,
   scriptedProfiles,
   simProfiles,
@@ -147,12 +148,14 @@ function timedRotationOf({ target, model, description }: Planned, { isSlow }: Fl
     name === 'crash' && !target.isSimulatable && !description.survives.value?.includes('crashes');
   const profiles = timedProfiles.filter(
     (one) =>
-      ![failover, conflicts, bytes].includes(one) &&
+      ![failover, conflicts, disks, bytes].includes(one) &&
       (!one.changesMembers || model.membership) &&
       !isIdle(one),
   );
   // Invariants show at once what a misplaced message has done, and a slow program gets few seeds.
   const isRevealing = ({ name }: SimProfile): boolean =>
     name === 'messages' && isSlow === true && target.state?.raft !== undefined;
-  return [...profiles, ...profiles.filter(isRevealing)];
+  const timed = [...profiles, ...profiles.filter(isRevealing)];
+  const hasBadDisks = description.survives.value?.includes('bad-disks') === true;
+  return hasBadDisks ? timed.flatMap((profile) => [profile, disks]) : timed;
 }

@@ -43,6 +43,11 @@ export const meaningsEs: Readonly<Record<Registry, Readonly<Record<string, strin
     'restart-all': 'mata o detiene todos los nodos a la vez, y los reinicia con los mismos datos',
     membership: 'añade, quita o sustituye un miembro, si el sistema lo admite',
     'rejoin-empty': 'mata un nodo y borra su disco; luego lo sustituye un nodo vacío',
+    'disk-error':
+      'las sincronizaciones, escrituras o lecturas fallan con EIO; lo que cubría una sincronización fallida se pierde en el siguiente reinicio',
+    'disk-full': 'una escritura se queda corta, y las siguientes fallan con ENOSPC',
+    corrupt:
+      'con un nodo caído, un archivo que había sincronizado sufre un bit invertido o un bloque a cero, o pierde su final',
     slow: 'añade una latencia variable a los enlaces, y a veces limita su ancho de banda',
     flaky: 'reinicia conexiones al azar; en los modelos de referencia, también duplica solicitudes',
     clock: 'los relojes del sistema se desvían, o saltan adelante o atrás; los monotónicos no cambian',

@@ -15,6 +15,14 @@ export class EffectCounter {
   }
 }
 
+/** A runtime counts these once a call has failed or a file has changed. */
+const troubleEffects = {
+  error: ['call-failed'],
+  full: ['space-exhausted'],
+  corrupt: ['data-corrupted'],
+  over: [],
+} as const;
+
 /** Empty for an action that ends a fault, and for a user's own code. */
 export function effectsOf(action: ClusterAction): readonly Effect[] {
   switch (action.kind) {
@@ -27,6 +35,8 @@ export function effectsOf(action: ClusterAction): readonly Effect[] {
       return ['node-paused'];
     case 'clock':
       return action.offsetMs === 0 ? [] : ['clock-shifted'];
+    case 'disk':
+      return troubleEffects[action.trouble?.kind ?? 'over'];
     case 'link':
       return effectsOfRule(action.rule);
     case 'start':

@@ -13,6 +13,7 @@ import { recoveryWriteEvent, replicasEvent, type Op } from './event.ts';
 import { decodeProcessFailure, type ProcessFailure } from './processFailure.ts';
 import type { DiskWrites } from './runtime.ts';
 import { situationEvents } from './situation.ts';
+import { diskFailedEvent, diskFailureIn, type DiskFailure } from './diskTrouble.ts';
 
 /** The schedule entry that an event belongs to. */
 interface OfEntry {
@@ -84,6 +85,7 @@ type Details =
   | { readonly kind: 'each-node-tried' }
   /** A directed test leaves it to others whether writes succeed again after its faults. */
   | { readonly kind: 'recovery-waived' }
+  | { readonly kind: 'disk-failed'; readonly node: string; readonly failure: DiskFailure }
   | { readonly kind: 'no-situation'; readonly cause: SituationCause }
   | { readonly kind: 'failover'; readonly outcome: HoldOutcome | undefined }
   | (Absence & { readonly kind: 'absence' })
@@ -150,6 +152,10 @@ function namedDetails(kind: string, fields: JsonObject): Details {
       return { kind: 'power-lost', fault: fault || 'disk', entry, bytes: numberIn(fields['bytes']) };
     case 'disk-intact':
       return { kind: 'power-lost', fault: fault || 'disk', entry, bytes: 0 };
+    case diskFailedEvent: {
+      const failure = diskFailureIn(fields);
+      return node === undefined || failure === undefined ? { kind: 'other' } : { kind, node, failure };
+    }
     case 'disk-writes':
       return node === undefined ? { kind: 'other' } : { kind, node, ...diskWritesIn(fields) };
     case 'members-changed':

@@ -18,6 +18,7 @@ import type { SampledStates } from './state.ts';
 import type { ThreadPause } from './threadPauses.ts';
 import type { Watcher } from './watcher.ts';
 import type { BrokenFile } from './brokenFile.ts';
+import type { DiskFailure, DiskTrouble } from './diskTrouble.ts';
 
 /** How a link treats messages from one node to another. The default delivers everything immediately. */
 export interface LinkRule {
@@ -108,6 +109,8 @@ export type ClusterAction =
   | { readonly kind: 'resume'; readonly node: NodeId }
   /** Offsets the node's wall clock. Also works while the node is down or paused, and persists across restarts. */
   | { readonly kind: 'clock'; readonly node: NodeId; readonly offsetMs: number }
+  /** Sets what is wrong with the node's disk. The node is down for a trouble that needs a restart, and for null, which ends any. */
+  | { readonly kind: 'disk'; readonly node: NodeId; readonly trouble: DiskTrouble | null }
   /** Starts or stops a fault of a user's test. Its target performs this, not the runtime. */
   | {
       readonly kind: 'custom';
@@ -218,6 +221,8 @@ export type Report =
     }
   /** A kill damaged unsynced data, as `what` describes. Precedes the `performed` report of its batch. */
   | ({ readonly kind: 'damaged'; readonly node: NodeId } & PowerLoss)
+  /** A disk's trouble has taken effect, or its node has stopped. That is reported in no other way. */
+  | { readonly kind: 'disk-failed'; readonly node: NodeId; readonly failure: DiskFailure }
   /** Follows each power loss and restart of a real program whose writes are watched. */
   | { readonly kind: 'writes'; readonly node: NodeId; readonly writes: DiskWrites }
   | ({ readonly kind: 'held' } & Held)

@@ -22,6 +22,7 @@ export interface Manifest {
   readonly proto?: string;
   readonly durable?: boolean;
   readonly survivesPowerLoss?: boolean;
+  readonly survivesDiskFaults?: boolean;
   readonly survivesClockSkew?: boolean;
   readonly deduplicates?: boolean;
   /** Whether the network may deliver a UDP datagram twice. */

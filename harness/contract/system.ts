@@ -91,7 +91,15 @@ export type ApiName = (typeof apiNames)[number];
  * followed by a restart on the same data; process pauses; wall-clock skew; power loss that damages unsynced data; and
  * membership changes.
  */
-export type FaultKind = 'partitions' | 'poor-links' | 'crashes' | 'pauses' | 'clocks' | 'disks' | 'members';
+export type FaultKind =
+  | 'partitions'
+  | 'poor-links'
+  | 'crashes'
+  | 'pauses'
+  | 'clocks'
+  | 'disks'
+  | 'bad-disks'
+  | 'members';
 
 /** Processes in front of the nodes, such as proxies. Clients connect only to these, unless they bypass them. */
 export interface Front<Model extends System = System> {

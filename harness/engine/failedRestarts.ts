@@ -34,7 +34,9 @@ export async function failureToRestart(
   const suspects = down.flatMap(({ node }) => {
     const failed = failedRestart(events, node);
     const isSuspect = failed?.failure !== undefined && isOwnExit(failed.failure);
-    return isSuspect && !ranShort(join(nodesFolder, node)) ? [{ ...failed, node }] : [];
+    // A log then has the errors that Ordeal itself caused.
+    const hadBadDisk = events.some((event) => event.kind === 'disk-failed' && event.node === node);
+    return isSuspect && (hadBadDisk || !ranShort(join(nodesFolder, node))) ? [{ ...failed, node }] : [];
   });
   if (suspects.length === 0) return null;
 

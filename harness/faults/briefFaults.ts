@@ -106,7 +106,7 @@ function repeated(aim: DeclaredFault, roleCount: number, prng: Prng): readonly D
 
 function paceOf(fault: Fault): Pace {
   if (isLinkFault(fault)) return linkPace;
-  return ['crashes', 'disks', 'members'].includes(fault.kind) ? crashPace : pausePace;
+  return ['crashes', 'disks', 'bad-disks', 'members'].includes(fault.kind) ? crashPace : pausePace;
 }
 
 /** `stepMs` is the time until the next fault starts. */

@@ -4,6 +4,7 @@
  * effect. Actions are the difference between two states.
  */
 import type { NodeId } from '../base/ids.ts';
+import { needsRestart, type DiskTrouble } from '../contract/diskTrouble.ts';
 import type { DownMode, FaultEffect } from './fault.ts';
 import { openLink, type ClusterAction, type LinkRule } from '../contract/runtime.ts';
 
@@ -15,6 +16,8 @@ export interface ClusterState {
   readonly clocks: ReadonlyMap<NodeId, number>;
   /** Rules by link. Open links are omitted. */
   readonly links: ReadonlyMap<string, LinkRule>;
+  /** The nodes whose disks fail; absent if there are none. */
+  readonly disks?: ReadonlyMap<NodeId, DiskTrouble>;
   /** The active faults of a user's test; absent if there are none. */
   readonly custom?: NonNullable<FaultEffect['custom']>;
 }
@@ -52,7 +55,17 @@ export function unionOf(effects: readonly FaultEffect[]): ClusterState {
   for (const [node, offsetMs] of clocks) if (offsetMs === 0) clocks.delete(node);
   for (const [name, rule] of links) if (isOpen(rule)) links.delete(name);
   const custom = effects.flatMap((effect) => effect.custom ?? []);
-  return { down, paused, clocks, links, ...(custom.length > 0 && { custom }) };
+  // A disk has one trouble at a time, and the earliest entry keeps it.
+  const troubles = effects.flatMap(({ disks = [] }) => disks).reverse();
+  const disks = new Map(troubles.map(({ node, trouble }) => [node, trouble]));
+  return {
+    down,
+    paused,
+    clocks,
+    links,
+    ...(disks.size > 0 && { disks }),
+    ...(custom.length > 0 && { custom }),
+  };
 }
 
 /** From least to most destructive. */
@@ -131,6 +144,8 @@ export interface Transition {
  *   `stop`.
  * - A node that is down is not paused. It is paused after it restarts, if an entry still requires that.
  * - A clock is set in any node state, but never in the same batch as another action on that node.
+ * - A node loses power before a trouble of its disk ends, or one begins that it meets at its start. During one, any end is a power loss,
+ *   or it would go on from a cache that has data which the disk has not.
  * - The process and the clock of a node that is still `starting` are left for a later step.
  */
 export function transition(
@@ -143,9 +158,22 @@ export function transition(
   const actions: ClusterAction[] = [];
   const down = new Map(current.down);
   const paused = new Set(current.paused);
+  const disks = new Map(current.disks);
   for (const node of settled) {
-    const by = desired.down.get(node);
-    if (by !== undefined) {
+    const had = disks.get(node);
+    const trouble = nextTrouble(had, desired.disks?.get(node));
+    const restarts = trouble === undefined || needsRestart(trouble);
+    const wanted = desired.down.get(node);
+    const by = had !== undefined && (wanted === 'kill' || wanted === 'stop') ? 'cut' : wanted;
+    if (trouble !== had && restarts && !isDamage(down.get(node))) {
+      actions.push(downAction(node, 'cut'));
+      down.set(node, 'cut');
+      paused.delete(node);
+    } else if (trouble !== had) {
+      actions.push({ kind: 'disk', node, trouble: trouble ?? null });
+      if (trouble === undefined) disks.delete(node);
+      else disks.set(node, trouble);
+    } else if (by !== undefined) {
       if (down.has(node)) continue;
       if (by === 'stop' && paused.has(node)) {
         actions.push({ kind: 'resume', node });
@@ -166,7 +194,20 @@ export function transition(
   const clocks = appendClockActions(current.clocks, desired.clocks, settled, actions);
   actions.push(...linkActions(current.links, desired.links, nodes));
   actions.push(...customActions(current, desired, 'stop'), ...customActions(desired, current, 'start'));
-  return { actions, next: { ...desired, down, paused, clocks } };
+  const { disks: _, ...others } = desired;
+  return { actions, next: { ...others, down, paused, clocks, ...(disks.size > 0 && { disks }) } };
+}
+
+/** One trouble ends before the next begins, so that its damage is repaired. */
+function nextTrouble(
+  had: DiskTrouble | undefined,
+  desired: DiskTrouble | undefined,
+): DiskTrouble | undefined {
+  return had === undefined || desired === had || desired?.kind === 'over' ? desired : undefined;
+}
+
+function isDamage(mode: DownMode | undefined): boolean {
+  return mode === 'cut' || mode === 'tear' || mode === 'flip';
 }
 
 /** One action for each custom fault and node that `state` has and `other` lacks. */
@@ -241,9 +282,10 @@ export function nodesHitBy({
   down = [],
   paused = [],
   clocks = [],
+  disks = [],
   custom = [],
 }: FaultEffect): readonly NodeId[] {
-  return [...down, ...clocks, ...custom].map(({ node }) => node).concat(paused);
+  return [...down, ...clocks, ...disks, ...custom].map(({ node }) => node).concat(paused);
 }
 
 /** Actions that restore a cluster to health from an unknown state. */

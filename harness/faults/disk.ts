@@ -6,6 +6,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { corrupt, diskError, diskFull } from './badDisks.ts';
 import type { Fault, FaultEffect } from './fault.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
 
@@ -46,10 +47,10 @@ export function damagedBy(effect: FaultEffect): readonly NodeId[] {
 /** The fault with which rounds take a node down. Only a program that claims to survive power loss has `disk` in them. */
 export function crashOf({ faults, submission, maelstrom }: RunConfig): 'disk' | 'kill' {
   const isClaimed = (submission?.manifest ?? maelstrom)?.survivesPowerLoss === true;
-  return isClaimed && losesPower(faults) ? 'disk' : 'kill';
+  return isClaimed && faults.includes(disk.name) ? 'disk' : 'kill';
 }
 
-/** Whether a run with these faults has power losses. */
+/** Whether a run with these faults has power losses. Each trouble of a disk ends with one. */
 export function losesPower(faults: readonly string[]): boolean {
-  return faults.includes(disk.name);
+  return [disk, diskError, diskFull, corrupt].some(({ name }) => faults.includes(name));
 }

@@ -7,6 +7,7 @@
  * (harness/faults/nemesis.ts takes the union). Ending one entry therefore undoes only its own effect.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { DiskTrouble } from '../contract/diskTrouble.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import { message } from '../contract/messages/index.ts';
 import type { FaultKind } from '../contract/system.ts';
@@ -57,6 +58,7 @@ export type DownMode = 'kill' | 'stop' | Damage | 'erase';
 export interface FaultEffect {
   readonly down?: readonly { readonly node: NodeId; readonly by: DownMode }[];
   readonly paused?: readonly NodeId[];
+  readonly disks?: readonly { readonly node: NodeId; readonly trouble: DiskTrouble }[];
   /** Wall clock skew: an initial offset, plus `driftMs` per drift step. */
   readonly clocks?: readonly { readonly node: NodeId; readonly offsetMs: number; readonly driftMs: number }[];
   readonly links?: readonly {

@@ -2,6 +2,7 @@
 import type { FaultKind, System, OptionValues } from '../contract/system.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type Fault } from './fault.ts';
+import { corrupt, diskError, diskFull } from './badDisks.ts';
 import { clock } from './clock.ts';
 import { customFault } from './custom.ts';
 import { disk } from './disk.ts';
@@ -27,6 +28,9 @@ export const faults: readonly Fault[] = [
   flaky,
   clock,
   disk,
+  diskError,
+  diskFull,
+  corrupt,
 ];
 
 /**
@@ -38,7 +42,7 @@ export const faultsDefault: readonly string[] = ['partition', 'kill', 'pause'];
 /** The situations of a reference model have more. Among a few timed faults, those would only displace the others. */
 export function usualFaults(isModelInSituations: boolean, claimsPowerLoss = false): readonly string[] {
   if (isModelInSituations) return [...faultsDefault, 'disk', 'slow', 'flaky'];
-  return claimsPowerLoss ? [...faultsDefault, 'disk'] : faultsDefault;
+  return claimsPowerLoss ? [...faultsDefault, ...faultsOf('disks', 'bad-disks')] : faultsDefault;
 }
 
 /** The names of the faults of these kinds, grouped by kind. */

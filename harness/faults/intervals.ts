@@ -87,7 +87,7 @@ export function coveredNs(spans: readonly Span[]): number {
 
 export function losesMemory(fault: string): boolean {
   const kind = faultNamed(fault)?.kind;
-  return kind === 'crashes' || kind === 'disks';
+  return kind === 'crashes' || kind === 'disks' || kind === 'bad-disks';
 }
 
 class IntervalReader {

@@ -23,6 +23,7 @@ import {
   type ClusterState,
 } from './clusterState.ts';
 import type { FaultEffect } from './fault.ts';
+import { recovered, recoveryMsOf } from './badDisks.ts';
 import { damagedBy } from './disk.ts';
 import { describeFault } from './faultReports.ts';
 import { drifted, nextDriftMs } from './clock.ts';
@@ -80,6 +81,7 @@ export class Nemesis {
   private readonly knowledge: LeaderKnowledge | undefined;
   private readonly tracker: MembershipTracker;
   private hasGivenUp = false;
+  private readonly hadBadDisk = new Set<NodeId>();
   /** Entries that have not started, in reverse order of time. */
   private readonly waiting: ScheduleEntry[];
   private readonly actives: Active[] = [];
@@ -131,9 +133,10 @@ export class Nemesis {
     const starts = this.waiting
       .filter((entry) => entry !== this.blocked)
       .map(({ atMs }) => (atMs > this.triedMs ? atMs : atMs + targetWaitMs));
-    const changes = this.actives.map(({ effect, startMs, endMs }) =>
+    const changes = this.actives.flatMap(({ effect, startMs, endMs }) => [
       Math.min(endMs, startMs + nextDriftMs(effect, this.lastAdvanceMs - startMs)),
-    );
+      ...[recoveryMsOf(effect, startMs, endMs)].filter((atMs) => atMs > this.lastAdvanceMs),
+    ]);
     const next = Math.min(...starts, ...changes);
     return next === Infinity ? null : next;
   }
@@ -295,6 +298,8 @@ export class Nemesis {
   /** Reports that a power loss damaged unsynced data on this node, or with 0 `bytes`, that it found none. */
   damaged(node: NodeId, { what, bytes, broken }: PowerLoss): void {
     const entry = this.actives.find(({ effect }) => damagedBy(effect).includes(node))?.entry;
+    // That loss is part of another fault.
+    if (entry === undefined && this.hadBadDisk.has(node)) return;
     const cause = { fault: entry?.fault ?? null, entry: entry?.id ?? null };
     if (bytes === 0) this.pending.push({ f: 'disk-intact', value: { node, ...cause } });
     else
@@ -382,7 +387,8 @@ export class Nemesis {
     const endMs = Math.round(nowMs + entry.durationMs);
     const aimed = aimedEffect(effect, view, this.knowledge);
     this.actives.push({ entry, effect: aimed.effect, startMs: Math.floor(nowMs), endMs });
-    const { members } = effect;
+    const { members, disks = [] } = effect;
+    for (const { node } of disks) this.hadBadDisk.add(node);
     if (members !== undefined) this.tracker.start(entry.id, members);
     this.pending.push({
       f: `start-${entry.fault}`,
@@ -432,7 +438,11 @@ export class Nemesis {
 
   private unionOfActives(): ClusterState {
     const down = [...this.exitedNodes, ...this.abandoned].map((node) => ({ node, by: 'kill' as const }));
-    const effects = this.actives.map(({ effect, startMs }) => drifted(effect, this.lastAdvanceMs - startMs));
+    const effects = this.actives.map(({ effect, startMs, endMs }) =>
+      this.lastAdvanceMs >= recoveryMsOf(effect, startMs, endMs)
+        ? recovered(effect)
+        : drifted(effect, this.lastAdvanceMs - startMs),
+    );
     return unionOf([...effects, { down, resolved: {} }]);
   }
 

@@ -7,6 +7,7 @@ import {
   mkdirSync,
   openSync,
   readdirSync,
+  readFileSync,
   readSync,
   realpathSync,
   rmSync,
@@ -15,7 +16,15 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
-import { cutPower, holdsUnsyncedData, type FileAtRisk, type PowerCut } from './powerCut.ts';
+import {
+  cutPower,
+  holdsUnsyncedData,
+  SyncedDamage,
+  type FileAtRisk,
+  type FileWithHistory,
+  type PowerCut,
+} from './powerCut.ts';
+import { SyncHistory } from './syncHistory.ts';
 
 /** Finds an offset from which an open file holds only zeros. A database reserves far more for its log than it writes in a run. */
 export type EndOfData = (descriptor: number, size: number) => number;
@@ -37,7 +46,9 @@ export class DurableFiles {
   private readonly synced = new Map<string, Content>();
   /** By inode: the smallest size since its last sync, if it has been truncated. */
   private readonly smallestSizes = new Map<string, number>();
-  private readonly syncedByProgram = new Set<string>();
+  /** By inode, for the files that the program has synced. */
+  readonly histories = new Map<string, SyncHistory>();
+  private readonly damage = new SyncedDamage();
   private readonly alwaysSynced = new Set<string>();
   /** What `beginFsync` has returned, until it is called. */
   private readonly runningSyncs = new Set<() => void>();
@@ -60,10 +71,22 @@ export class DurableFiles {
     for (const inode of this.synced.keys()) if (!files.has(inode)) this.releaseIfDeleted(inode);
   }
 
-  /** For a sync that the program asks for. */
-  fsync(wanted: string | null): void {
+  /** For a sync that the program asks for. If it has something to write, it may fail. Returns whether it succeeded. */
+  fsync(wanted: string | null, fails?: () => boolean): boolean {
+    const before = this.synced.get(wanted ?? '') ?? empty;
     this.sync(wanted);
-    if (wanted !== null && this.isPinned(wanted)) this.syncedByProgram.add(wanted);
+    const now = this.synced.get(wanted ?? '');
+    if (wanted === null || now === undefined) return true;
+    const history = this.histories.getOrInsert(wanted, new SyncHistory());
+    const hasFailed = fails !== undefined && !before.head.equals(now.head) && fails();
+    if (!hasFailed) history.onSync(before.head, now.head);
+    // The zeros at the end of a reserved file are on the disk too.
+    else
+      history.onFailedSync(
+        bytesOf(before, Math.max(0, before.size - Math.max(before.head.length, now.head.length))),
+        now.head,
+      );
+    return !hasFailed;
   }
 
   /** For a sync that takes time. Returns the function that ends it. */
@@ -84,6 +107,7 @@ export class DurableFiles {
   resized(inode: string, size: number): void {
     const smallest = this.smallestSizes.get(inode) ?? this.synced.get(inode)?.size ?? 0;
     if (size < smallest) this.smallestSizes.set(inode, size);
+    this.histories.get(inode)?.onChange(size, Infinity);
   }
 
   /** Whether one of the file's links is in `pins`. */
@@ -103,7 +127,26 @@ export class DurableFiles {
 
   losePower(cut: PowerCut): DiskLoss {
     this.runningSyncs.clear();
-    return cutPower(this.filesAtRisk(), cut);
+    return { ...cutPower(this.filesAtRisk(), cut), ...this.damage.apply([...this.syncedFiles()], cut) };
+  }
+
+  private *syncedFiles(): Iterable<FileWithHistory> {
+    for (const [inode, path] of filesUnder(this.root)) {
+      const history = this.histories.get(inode);
+      if (history === undefined) continue;
+      const pin = join(this.pins, inode);
+      const isSame = (): boolean => this.histories.get(inode) === history;
+      yield {
+        name: basename(path),
+        history,
+        lastWriteAt: history.lastWriteAt,
+        read: () => (isSame() ? readFileSync(pin) : undefined),
+        write: (content) => {
+          writeFileSync(pin, content);
+          this.remember(inode, pin);
+        },
+      };
+    }
   }
 
   private *filesAtRisk(): Iterable<FileAtRisk> {
@@ -121,7 +164,7 @@ export class DurableFiles {
         synced: before,
         current: now,
         smallestSize,
-        isSyncedByProgram: this.syncedByProgram.has(inode),
+        isSyncedByProgram: this.histories.has(inode),
         settle: (content) => {
           if (!content.equals(now)) {
             writeFileSync(path, content);
@@ -149,7 +192,7 @@ export class DurableFiles {
     rmSync(pin);
     this.synced.delete(inode);
     this.smallestSizes.delete(inode);
-    this.syncedByProgram.delete(inode);
+    this.histories.delete(inode);
   }
 
   private contentOf(path: string): Content {

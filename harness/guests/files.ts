@@ -11,12 +11,21 @@ import { basename, dirname, resolve, sep } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
 import type { FileUse } from './fileLimits.ts';
-import { cutPower, holdsUnsyncedData, type FileAtRisk, type PowerCut } from './powerCut.ts';
+import {
+  cutPower,
+  holdsUnsyncedData,
+  SyncedDamage,
+  type FileAtRisk,
+  type FileWithHistory,
+  type PowerCut,
+} from './powerCut.ts';
+import { SyncHistory } from './syncHistory.ts';
 
 export class VirtualFile {
   /** Its permissions, unless they are the default ones. */
   mode: number | undefined;
-  private isSyncedByProgram = false;
+  /** Present once the program has synced it. */
+  history: SyncHistory | undefined;
   private size: number;
   /** Since the last sync. */
   private smallestSize: number;
@@ -41,12 +50,14 @@ export class VirtualFile {
   /** Amortised O(length of `data`). */
   write(data: Uint8Array, position: number): void {
     this.changeFrom(position);
+    this.history?.onChange(position, position + data.length);
     this.truncate(Math.max(this.size, position + data.length));
     this.bytes.set(data, position);
   }
 
   truncate(size: number): void {
     this.changeFrom(size);
+    if (size < this.size) this.history?.onChange(size, Infinity);
     if (size > this.bytes.length) this.bytes = Buffer.concat([this.content], 2 * size);
     if (size > this.size) this.bytes.fill(0, this.size, size);
     this.size = size;
@@ -58,19 +69,28 @@ export class VirtualFile {
     this.overwritten = null;
   }
 
-  /** For a sync that the program asks for. */
-  fsync(): void {
-    this.isSyncedByProgram = true;
+  /** For a sync that the program asks for. If it has something to write, it may fail. Returns whether it succeeded. */
+  fsync(fails?: () => boolean): boolean {
+    const { synced, content } = this;
+    const hasFailed = fails !== undefined && !synced.equals(content) && fails();
+    this.history ??= new SyncHistory();
+    if (hasFailed) this.history.onFailedSync(synced, content);
+    else this.history.onSync(synced, content);
     this.sync();
+    return !hasFailed;
+  }
+
+  private get synced(): Buffer {
+    return this.overwritten ?? this.bytes.subarray(0, this.syncedSize);
   }
 
   atRisk(name: string): FileAtRisk {
     return {
       name,
-      synced: this.overwritten ?? this.bytes.subarray(0, this.syncedSize),
+      synced: this.synced,
       current: this.content,
       smallestSize: this.smallestSize,
-      isSyncedByProgram: this.isSyncedByProgram,
+      isSyncedByProgram: this.history !== undefined,
       settle: (content) => {
         this.bytes = content;
         this.size = content.length;
@@ -96,6 +116,7 @@ export class VirtualFiles {
   private readonly fileInodes = new WeakMap<VirtualFile, number>();
   private readonly pathInodes = new Map<string, number>();
   private lastInode = 1;
+  private readonly damage = new SyncedDamage();
 
   /** `folder` holds the program. It and `directories` exist from the start. */
   constructor(folder: string, directories: readonly string[]) {
@@ -184,7 +205,22 @@ export class VirtualFiles {
   }
 
   losePower(cut: PowerCut): DiskLoss {
-    return cutPower(this.filesAtRisk(), cut);
+    return { ...cutPower(this.filesAtRisk(), cut), ...this.damage.apply([...this.syncedFiles()], cut) };
+  }
+
+  private *syncedFiles(): Iterable<FileWithHistory> {
+    for (const [path, file] of this.entries) {
+      if (!(file instanceof VirtualFile) || file.history === undefined) continue;
+      const { history } = file;
+      const write = (content: Buffer): void => file.atRisk('').settle(content);
+      yield {
+        name: basename(path),
+        history,
+        lastWriteAt: history.lastWriteAt,
+        read: () => file.content,
+        write,
+      };
+    }
   }
 
   protected inodeAt(path: string): number {

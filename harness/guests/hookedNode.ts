@@ -50,6 +50,14 @@ export class HookedNode implements VirtualNode {
     return this.process.kill(damage);
   }
 
+  get mayStop(): boolean {
+    return this.process.mayStop;
+  }
+
+  setDisk(...setting: Parameters<VirtualProcess['setDisk']>): void {
+    this.process.setDisk(...setting);
+  }
+
   stop(): void {
     this.ends++;
     this.process.stop();

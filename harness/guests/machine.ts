@@ -13,6 +13,8 @@ import type { SourceNote } from './source/notes.ts';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
 import type { PowerCut } from './powerCut.ts';
 import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
+import type { DiskError } from '../contract/diskTrouble.ts';
+import type { FileCall } from './failingDisk.ts';
 
 export interface Language {
   /**
@@ -157,6 +159,11 @@ export interface Machine extends Launch {
   files(): VirtualFiles;
   /** Asked before each sync or rename. If true, the call must not take effect or return, and an `exit` is no failure. */
   losesPowerAtCall(): boolean;
+  /**
+   * Present if calls can fail in this run. Asked before each write to one of the node's files, each read of one that it has synced, and
+   * each sync that has something to write. `file` is a base name.
+   */
+  readonly diskErrorOf?: ((call: FileCall, file: string) => DiskError | undefined) | undefined;
   /** Present if some syncs are slow. Asked before each sync. The sync waits that long, and asks again as not new, until it gets 0. */
   readonly syncDelayUs?: ((isNew: boolean) => number) | undefined;
   /** Present if threads pause in this run where the program offers it. */

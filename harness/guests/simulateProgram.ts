@@ -289,15 +289,16 @@ function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
 function disksOf(
   program: VirtualProgram,
   config: RunConfig,
-): Pick<ProcessSetup, 'losesPower' | 'sharedFolder'> {
+): Pick<ProcessSetup, 'losesPower' | 'failsCalls' | 'sharedFolder'> {
   const losesPower = config.schedule.some(isPowerLoss) || crashOf(config) === 'disk';
   const sharedFolder = program.sharesFolder === true ? {} : undefined;
   if (losesPower && sharedFolder) throw new Unsupported(message('disk-with-shared-folder'));
-  return { losesPower, sharedFolder };
+  const failsCalls = config.schedule.some(({ fault }) => fault === 'disk-error' || fault === 'disk-full');
+  return { losesPower, failsCalls, sharedFolder };
 }
 
 function isPowerLoss({ fault }: ScheduleEntry): boolean {
-  return faultNamed(fault)?.kind === 'disks';
+  return ['disks', 'bad-disks'].includes(faultNamed(fault)?.kind ?? '');
 }
 
 function lookUpIn(
@@ -338,6 +339,7 @@ function clusterOf(
     nodeOf,
     start: personality.start,
     prng: prng.fork('starts'),
+    onDiskFailure: (node, failure) => simulation.report({ kind: 'disk-failed', node, failure }),
   });
 
   function startFrom(wave: number, ready: () => void): void {

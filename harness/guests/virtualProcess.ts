@@ -24,6 +24,8 @@ import type { Executed } from './source/executed.ts';
 import type { PowerCut } from './powerCut.ts';
 import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
 import { copyVirtualData } from './dataCopy.ts';
+import type { DiskFailure, DiskTrouble } from '../contract/diskTrouble.ts';
+import { FailingDisk } from './failingDisk.ts';
 
 export interface ProcessSetup
   extends
@@ -42,6 +44,8 @@ export interface ProcessSetup
   readonly stdin: string | undefined;
   readonly pausePoints?: PausePoints | undefined;
   readonly slowDisk?: SlowDisk | undefined;
+  /** Whether this run has faults that make calls on files fail. */
+  readonly failsCalls?: boolean;
   readonly holdsThreads?: () => boolean;
   /** Called when a sync begins on a `slowDisk`. */
   readonly onSync?: (node: NodeId) => void;
@@ -94,6 +98,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   private observedAt: string | null = null;
   private readonly setup: ProcessSetup;
   private files: VirtualFiles;
+  private readonly disk = new FailingDisk();
   private hasNewDisk = true;
   private instance: Instance | null = null;
   /** That of the latest incarnation, even if it has ended. */
@@ -188,13 +193,25 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
 
   kill(damage?: Damage): DiskLoss {
     this.end();
-    if (damage === undefined) return { count: 0 };
-    const cut: PowerCut = {
-      damage,
-      seed: seedOf(this.setup.prng.fork(`power-${this.incarnations}`)),
-    };
-    const loss = this.lastGuest?.losePower?.(cut) ?? this.files.losePower(cut);
-    return { ...loss, isInFiles: true };
+    return damage === undefined ? { count: 0 } : { ...this.losePower({ damage }), isInFiles: true };
+  }
+
+  private losePower(how: Omit<PowerCut, 'seed'>): DiskLoss {
+    const cut = { ...how, seed: seedOf(this.setup.prng.fork(`power-${this.incarnations}`)) };
+    return this.lastGuest?.losePower?.(cut) ?? this.files.losePower(cut);
+  }
+
+  get mayStop(): boolean {
+    return this.disk.mayStop;
+  }
+
+  setDisk(trouble: DiskTrouble | null, report: (failure: DiskFailure) => void): void {
+    this.disk.set(trouble, report);
+    if (trouble !== null && trouble.kind !== 'corrupt') return;
+    // The node has just lost power, so only this part of a further loss has an effect.
+    const { corrupted, isDamaged = false } = this.losePower({ damage: 'cut', next: trouble ?? 'repair' });
+    this.disk.isDamaged = isDamaged;
+    if (corrupted !== undefined) report(corrupted);
   }
 
   private losesPowerAtCall(instance: Instance): boolean {
@@ -317,7 +334,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const { scheduler } = this.setup.simulation;
     placeLoss(this.node, scheduler.nowUs);
     this.end();
-    if (instance.isTerminating) return;
+    if (instance.isTerminating || this.disk.excuses(why)) return;
     if (this.setup.excusesExit(storedPhrase(why))) scheduler.after(0, () => this.start(() => undefined));
     else this.failByCrash(why, crash);
   }
@@ -335,7 +352,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   private failAtLimit(kind: string, why: Phrase): void {
     const { node, simulation } = this.setup;
     this.end();
-    if (simulation.failure !== null) return;
+    // Retrying a call for ever is one way to refuse requests.
+    if (this.disk.excuses(kind) || simulation.failure !== null) return;
     // The line at which a loop was stopped is a matter of chance, so it is kept out of the hash.
     simulation.fail(kind, node, '');
     Object.assign(simulation.failure ?? {}, withCoded({ explanation: phrase`${node} ${storedPhrase(why)}` }));
@@ -387,6 +405,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         return this.files;
       },
       losesPowerAtCall: () => this.losesPowerAtCall(instance),
+      diskErrorOf: this.setup.failsCalls ? (call, file) => this.disk.errorOf(call, file) : undefined,
       ...this.delaysOf(instance),
       monotonicUs: () => scheduler.nowUs,
       wallMs: () => epochMs + this.clockOffsetMs + scheduler.nowUs / 1000,

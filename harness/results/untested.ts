@@ -128,7 +128,16 @@ function unclaimedFaults({ config, description }: Run): readonly Untested[] {
   const lacksSyncs = description.durability.value === 'crashes' && !faults.includes(kindFaults.disks);
   const lacksSkew =
     submission && !description.survives.value?.includes('clocks') && !faults.includes('clock');
+  const badDiskFaults = (['disk-error', 'disk-full', 'corrupt'] as const).filter(
+    (fault) => !faults.includes(fault) && !description.survives.value?.includes('bad-disks'),
+  );
+  const badDisks = listOf(
+    badDiskFaults.map((fault) => message(`untested-${fault}`)),
+    'and',
+  );
+  const lacksBadDisks = description.durability.value === 'power-loss' && badDiskFaults.length > 0;
   return [
+    ...(lacksBadDisks ? [entry('faults', badDisks, `--faults ${badDiskFaults.join(',')}`)] : []),
     ...(lacksSyncs ? [entry('syncs', message('untested-disk'), message('to-test-syncs'))] : []),
     ...(lacksSkew && nodes > 1
       ? [entry('clocks', message('untested-clock'), message('to-test-clocks'))]

@@ -31,6 +31,7 @@ import { LeaderWatch, type LeaderWatchOptions, type RouteTrust } from './leader/
 import { MemberChanges } from './memberChanges.ts';
 import type { RunnerOptions, RunTimings } from './runnerOptions.ts';
 import type { FaultTimer, RuntimePort } from './runtimePort.ts';
+import { diskFailedEvent } from '../contract/diskTrouble.ts';
 
 /** The other parts of the run. */
 interface Parts {
@@ -180,6 +181,8 @@ export class FaultInjection implements DirectedFaults {
         return this.batches.onPerformed(report.id, { problems: report.problems, down: report.down ?? [] });
       case 'damaged':
         return this.nemesis.damaged(report.node, report);
+      case 'disk-failed':
+        return this.record({ f: diskFailedEvent, value: { node: report.node, ...report.failure } });
       case 'writes':
         return this.record({ f: 'disk-writes', value: { node: report.node, ...report.writes } });
       case 'held':

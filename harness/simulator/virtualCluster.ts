@@ -11,6 +11,7 @@ import { sampleUs, type Latency } from './latency.ts';
 import type { SimNetwork } from './network.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { BrokenFile } from '../contract/brokenFile.ts';
+import type { DiskFailure, DiskTrouble } from '../contract/diskTrouble.ts';
 
 export interface VirtualCluster {
   readonly network: SimNetwork;
@@ -34,6 +35,10 @@ export interface DiskLoss {
   /** Whether the history calls them files. */
   readonly isInFiles?: boolean;
   readonly broken?: BrokenFile | undefined;
+  /** What a corruption changed. */
+  readonly corrupted?: DiskFailure | undefined;
+  /** Some corruption has not been repaired. */
+  readonly isDamaged?: boolean;
 }
 
 export interface VirtualNode {
@@ -47,6 +52,10 @@ export interface VirtualNode {
   start(ready: (problem: string | null) => void, env?: Variables): void;
   /** With `damage`, the node also loses power. */
   kill(damage?: Damage): DiskLoss;
+  /** Only programs have files that can fail. */
+  setDisk?(trouble: DiskTrouble | null, report: (failure: DiskFailure) => void): void;
+  /** Whether its disk excuses an exit, or a start that fails. */
+  readonly mayStop?: boolean;
   stop(): void;
   /** Ends it, and erases its data. */
   discard(): void;
@@ -63,10 +72,13 @@ export interface ActionParts {
   readonly nodeOf: (id: NodeId) => VirtualNode;
   /** Adds a node with an empty disk. Absent if the membership is fixed. */
   readonly create?: (id: NodeId) => void;
+  readonly onDiskFailure?: (node: NodeId, failure: DiskFailure) => void;
 }
 
 /** How often a start looks whether the node's last process has ended. */
 const stoppingPollUs = 10_000;
+/** How long the start of a node with a failing disk is waited for. */
+const doubtfulStartUs = 10_000_000;
 
 export class ClusterActions {
   readonly applied = new EffectCounter();
@@ -103,6 +115,7 @@ export class ClusterActions {
   private isInForce(action: ClusterAction): boolean {
     const { network, nodeOf } = this.parts;
     if (action.kind === 'link') return network.ruleOf(action.from, action.to) === action.rule;
+    if (action.kind === 'disk') return false;
     const node = nodeOf(action.node);
     if (action.kind === 'clock') return node.clockOffsetMs === action.offsetMs;
     // A node that is asked to stop may take its time.
@@ -136,6 +149,11 @@ export class ClusterActions {
       case 'pause':
       case 'resume':
         return node[action.kind]();
+      case 'disk':
+        return node.setDisk!(action.trouble, (failure) => {
+          if (!('stopped' in failure)) this.applied.add(action);
+          scheduler.after(0, () => this.parts.onDiskFailure!(action.node, failure));
+        });
       case 'clock':
         node.clockOffsetMs = action.offsetMs;
         return;
@@ -155,7 +173,14 @@ export class ClusterActions {
       if (this.starts.get(node) !== token) return finish(message('killed-before-ready', { node }).text);
       if (nodeOf(node).isStopping === true) return scheduler.after(stoppingPollUs, begin);
       this.starts.delete(node);
-      nodeOf(node).start(finish, env);
+      if (nodeOf(node).mayStop !== true) return nodeOf(node).start(finish, env);
+      let isOver = false;
+      const end = (): void => {
+        if (!isOver) finish(null);
+        isOver = true;
+      };
+      nodeOf(node).start(end, env);
+      scheduler.after(doubtfulStartUs, end);
     };
     scheduler.after(sampleUs(start, prng), begin);
   }

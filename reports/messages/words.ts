@@ -30,6 +30,7 @@ const spanishEvents = new Map(
   Object.entries({
     absence: 'fin de la ausencia de un nodo',
     'disk-damaged': 'disco dañado',
+    'disk-failed': 'fallo del disco',
     'disk-intact': 'disco intacto',
     'disk-writes': 'escrituras en disco',
     'each-node-tried': 'se probó cada nodo',

@@ -27,6 +27,7 @@ import { brokenInvariantOf, describeInvariant, situationAt, situationOfWitness }
 import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { diskRow } from './diskFailures.ts';
 import type { FailedRun, Recorded, Violation } from './failedRun.ts';
 import { failureHeadline } from './failure.ts';
 import { languages } from './languages.ts';
@@ -76,11 +77,13 @@ export function explainFirst(
   const thrown = programErrors(run, violation);
   // A database's exits and exceptions seldom bear on a guarantee.
   const hasThrown = results.system === undefined && thrown.some(isDecisive);
+  // The usual causes assume a sound disk.
+  const disk = diskRow(nemesisEventsOf(run.history), language);
   const seen = violation
     ? explainViolation(
         sentences,
         results,
-        hasThrown ? unguessed(violation) : violation,
+        hasThrown || disk ? unguessed(violation) : violation,
         violations.length - 1,
         run,
       )
@@ -90,6 +93,7 @@ export function explainFirst(
   const source = linesBehind(run, violation, language);
   const account = {
     ...seen,
+    ...(disk && { rows: [disk, ...seen.rows] }),
     ...(errors && { errors }),
     ...(messages && { messages }),
     ...(source && { source }),

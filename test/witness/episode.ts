@@ -16,6 +16,8 @@ export interface Note {
   readonly key?: string;
   readonly value?: Json;
   readonly file?: string;
+  readonly call?: string;
+  readonly error?: string;
   readonly bytes?: number;
   readonly zeroed?: number;
   readonly altered?: number;

@@ -3,6 +3,7 @@
  * registered fault needs rows for all its parameters and modes.
  */
 import type { JsonObject } from '../../harness/base/json.ts';
+import * as disk from './disks.ts';
 import type { Check } from './episode.ts';
 import * as link from './links.ts';
 import * as node from './nodes.ts';
@@ -98,6 +99,10 @@ const ofProcesses = [
 
 const powerLoss = (damage: string, check: Check): Row =>
   row('disk', { ...n1, damage }, killed, node.syncedDataIntact, check);
+
+const onDisk = (fault: string, params: JsonObject, ...sees: readonly Check[]): Row =>
+  row(fault, params, { sees: [node.othersRunning, ...sees], never: [node.sigterm] });
+const oneOfRole = { target: 'one', role: 'nodes' };
 
 const leaves = node.takingPart('nodes', { during: false, after: false });
 const removal = { sees: [node.takingPart('nodes', { during: false, after: true })], never: [] };
@@ -277,6 +282,24 @@ export const stages: readonly Stage[] = [
       powerLoss('cut', node.unsyncedDataCut),
       powerLoss('tear', node.unsyncedDataTorn),
       powerLoss('flip', node.unsyncedDataFlipped),
+    ],
+  },
+  {
+    name: 'failing disks',
+    runtimes: ['javascript', 'native', 'links'],
+    program: {},
+    env: { WAYS: 'datagram', FILES: 'yes' },
+    faultMs: 1000,
+    calmMs: 800,
+    rows: [
+      onDisk('disk-error', { ...n1, call: 'sync' }, disk.failedCalls('sync', 'EIO'), disk.holeAfterRestart),
+      onDisk('disk-error', { ...oneOfRole, call: 'write' }, disk.failedCalls('write', 'EIO')),
+      onDisk('disk-error', { ...n1, call: 'read' }, disk.failedCalls('read', 'EIO')),
+      onDisk('disk-full', n1, disk.failedCalls('write', 'ENOSPC')),
+      onDisk('disk-full', oneOfRole, disk.failedCalls('write', 'ENOSPC')),
+      onDisk('corrupt', { ...n1, how: 'flip', files: '*' }, disk.oneByteAltered),
+      onDisk('corrupt', { ...oneOfRole, how: 'zero', files: 'sync*' }, disk.blockZeroed),
+      onDisk('corrupt', { ...n1, how: 'truncate' }, disk.endLost),
     ],
   },
   {

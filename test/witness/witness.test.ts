@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../harness/base/ids.ts';
 import { createPrng } from '../../harness/base/prng.ts';
+import { losesPower } from '../../harness/faults/disk.ts';
 import { parametersOf } from '../../harness/faults/entryEffect.ts';
 import type { Fault } from '../../harness/faults/fault.ts';
 import { faults } from '../../harness/faults/index.ts';
@@ -76,7 +77,7 @@ function needsRuntime(context: Mocha.Context, { rows, env }: Stage, runtime: Run
   if (runtime === 'namespaces') needsNamespaces(context);
   if (runtime === 'sandbox') needsSandbox(context);
   if (rows.some(({ fault }) => fault === 'clock')) needs(context, missingForFaketime());
-  if (rows.some(({ fault }) => fault === 'disk')) needs(context, missingForPowerLoss());
+  if (losesPower(rows.map(({ fault }) => fault))) needs(context, missingForPowerLoss());
 }
 
 describe('what a witness sees of its faults', () => {

@@ -150,6 +150,7 @@ export class LoadRun implements Run {
           this.applyStep(this.nemesis.performed(report.problems));
         return;
       case 'damaged':
+      case 'disk-failed':
       case 'writes':
       case 'held':
       case 'slow-sync':

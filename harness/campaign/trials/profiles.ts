@@ -6,7 +6,7 @@
  */
 import type { Prng } from '../../base/prng.ts';
 import type { Fault } from '../../faults/fault.ts';
-import { faults } from '../../faults/index.ts';
+import { faults, faultsOf } from '../../faults/index.ts';
 import { faultyPhase, type ScheduleOptions } from '../../faults/schedule.ts';
 import { messageFault } from '../../faults/triggered.ts';
 import type { NetworkConditions } from '../../simulator/network.ts';
@@ -187,6 +187,18 @@ export const conflicts: SimProfile = {
   }),
 };
 
+/** Only for a program that claims to survive them. */
+export const disks: SimProfile = {
+  name: 'disks',
+  meaning: 'a disk that fails, fills up or corrupts a file',
+  variesLoad: true,
+  generate: (prng) => ({
+    ...swarm.generate(prng),
+    faults: randomSubset(prng.fork('disks'), faultsOf('bad-disks')),
+    faultIntervalSeconds: between(prng, 0.5, 1.2),
+  }),
+};
+
 /** The profiles whose faults follow a schedule. */
 export const timedProfiles: readonly SimProfile[] = [
   swarm,
@@ -198,6 +210,7 @@ export const timedProfiles: readonly SimProfile[] = [
   messages,
   failover,
   conflicts,
+  disks,
   bytes,
 ];
 /** The profiles that time their own operations and faults. */

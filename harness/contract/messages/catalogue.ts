@@ -39,6 +39,7 @@ import { ownTestMessages } from './areas/ownTest.ts';
 import { planMessages } from './areas/plan.ts';
 import { playgroundMessages } from './areas/playground.ts';
 import { preflightMessages } from './areas/preflight.ts';
+import { diskMessages } from './areas/disk.ts';
 import { progressMessages } from './areas/progress.ts';
 import { refusalMessages } from './areas/refusal.ts';
 import { descriptionMessages } from './areas/description.ts';
@@ -101,6 +102,7 @@ const entries = {
   ...playgroundMessages,
   ...preflightMessages,
   ...progressMessages,
+  ...diskMessages,
   ...refusalMessages,
   ...retiredMessages,
   ...rubricMessages,

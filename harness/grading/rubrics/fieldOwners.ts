@@ -50,6 +50,7 @@ export const manifestOwners: Owners<Manifest> = {
   options: 'rubric',
   durable: 'rubric',
   survivesPowerLoss: 'rubric',
+  survivesDiskFaults: 'rubric',
   survivesClockSkew: 'rubric',
   deduplicates: 'rubric',
   duplicates: 'rubric',

@@ -19,6 +19,7 @@ import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
 import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
 import { copyVirtualData } from '../dataCopy.ts';
+import type { DiskError } from '../../contract/diskTrouble.ts';
 
 export interface HostParts {
   readonly line: WorkerLine;
@@ -138,6 +139,9 @@ export class HostedNode {
       losesPowerAtCall: () => facts.losesPower && incarnation.isAlive && line.ask('fileCall') === true,
       syncDelayUs: facts.hasSlowSyncs
         ? (isNew) => (incarnation.isAlive ? Number(line.ask('syncDelay', isNew)) : 0)
+        : undefined,
+      diskErrorOf: facts.failsCalls
+        ? (call, file) => (line.ask('diskError', call, file) as DiskError | null) ?? undefined
         : undefined,
       pauses: facts.hasPauses ? pausesOver(line) : undefined,
       monotonicUs: () => this.nowUs,

@@ -33,6 +33,7 @@ export interface MachineFacts extends Pick<
   readonly seed: string;
   readonly hasSlowSyncs: boolean;
   readonly hasPauses: boolean;
+  readonly failsCalls: boolean;
   readonly isRead: Readonly<Record<OutputStream, boolean>>;
   /** Stands for `Machine.sharedFolder`. */
   readonly sharedFolder: number | null;

@@ -25,6 +25,8 @@ import { orElse } from '../../base/orElse.ts';
 import { noteLoss, placeLoss } from '../losses.ts';
 import { unreadableData } from '../dataCopy.ts';
 import { asDataCopy } from './replies.ts';
+import { diskFailureIn } from '../../contract/diskTrouble.ts';
+import type { FileCall } from '../failingDisk.ts';
 
 const sharedFolders = new WeakMap<object, number>();
 let lastSharedFolder = 0;
@@ -55,6 +57,7 @@ export class RemoteGuest implements Guest {
       note: (note: SourceNote) => machine.note(note),
       fileCall: () => machine.losesPowerAtCall(),
       syncDelay: (isNew: boolean) => machine.syncDelayUs?.(isNew) ?? 0,
+      diskError: (call: FileCall, file: string) => machine.diskErrorOf?.(call, file.slice(0, 255)) ?? null,
       pauseAt: (place: string, at: string) => machine.pauses?.visit(place, at) ?? neverAgain,
       noPausesIn: (file: string) => machine.pauses?.omit(file),
       calls: (count: number) => machine.countCalls(count),
@@ -100,10 +103,12 @@ export class RemoteGuest implements Guest {
   }
 
   losePower(cut: PowerCut): DiskLoss {
-    const { count, broken } = fieldsOf(this.call(['losePower', cut]));
+    const { count, broken, corrupted, isDamaged } = fieldsOf(this.call(['losePower', cut]));
     return {
       count: Number.isSafeInteger(count) ? Math.max(0, count as number) : 0,
       broken: brokenFileIn(broken),
+      corrupted: diskFailureIn(corrupted),
+      isDamaged: isDamaged === true,
     };
   }
 
@@ -185,6 +190,7 @@ function factsOf(machine: Machine): MachineFacts {
     hasNewDisk: machine.hasNewDisk,
     ...{ preempts, losesPower, tracesLines, hasEndlessInput },
     hasSlowSyncs: machine.syncDelayUs !== undefined,
+    failsCalls: machine.diskErrorOf !== undefined,
     hasPauses: machine.pauses !== undefined,
     seed: seedOf(machine.prng),
     isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },

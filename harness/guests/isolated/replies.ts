@@ -53,6 +53,7 @@ const commonEffects: EffectDetails = {
   flush: [],
   fileCall: [],
   syncDelay: [isOneOf(true, false)],
+  diskError: [isOneOf('sync', 'write', 'read', 'growth'), isText],
   output: [isOneOf('stdout', 'stderr'), isText],
   // ../source/executed.ts checks the content, with or without a host.
   note: [Array.isArray],

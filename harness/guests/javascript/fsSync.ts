@@ -1,7 +1,7 @@
 /** The synchronous functions of `node:fs`, on a node's virtual files. fs.ts derives the other forms from these. */
 import { constants } from 'node:fs';
 import { constants as system } from 'node:os';
-import { dirname, join, resolve, sep } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { message } from '../../contract/messages/index.ts';
 import { FileMeter } from '../fileLimits.ts';
@@ -42,6 +42,8 @@ const errorTexts = {
   ENOTEMPTY: 'directory not empty',
   EACCES: 'permission denied',
   EBADF: 'bad file descriptor',
+  EIO: 'i/o error',
+  ENOSPC: 'no space left on device',
 } as const;
 
 function fail(code: keyof typeof errorTexts, syscall: string, path?: string): never {
@@ -106,7 +108,7 @@ export class SyncFs {
       length === undefined && typeof rest[0] !== 'number' ? null : length! | 0,
     );
     const position = positionOf(typeof at === 'bigint' ? Number(at) : at);
-    const [open, { content }] = this.#file(fd, 'read');
+    const [open, content] = this.#readable(fd);
     const from = position ?? open.position;
     const count = from >= content.length ? 0 : content.copy(buffer, 0, from);
     if (position === null) open.position += count;
@@ -125,10 +127,15 @@ export class SyncFs {
     if ((open.flags & (O_WRONLY | O_RDWR)) === 0) fail('EBADF', 'write');
     const at = open.flags & O_APPEND ? file.content.length : (position ?? open.position);
     this.#requireRoom(open.path, file, at + buffer.length);
-    file.write(buffer, at);
-    if (position === null) open.position = at + buffer.length;
+    const call = at + buffer.length > file.content.length ? 'growth' : 'write';
+    const error = this.#machine.diskErrorOf?.(call, basename(open.path));
+    const count = error === 'short' ? buffer.length >> 1 : buffer.length;
+    if (error === 'EIO') fail('EIO', 'write');
+    if (error === 'ENOSPC' || (error === 'short' && count === 0)) fail('ENOSPC', 'write');
+    file.write(buffer.subarray(0, count), at);
+    if (position === null) open.position = at + count;
     if (open.flags & (O_SYNC | O_DSYNC)) this.fsync(fd);
-    return buffer.length;
+    return count;
   }
 
   writev(fd: number, views: readonly NodeJS.ArrayBufferView[], position?: number): number {
@@ -137,7 +144,11 @@ export class SyncFs {
 
   fsync(fd: number): void {
     this.#requirePower();
-    if (this.#open.get(fd)?.entry !== 'directory') this.#file(fd, 'fsync')[1].fsync();
+    if (this.#open.get(fd)?.entry === 'directory') return;
+    const [{ path }, file] = this.#file(fd, 'fsync');
+    const { diskErrorOf } = this.#machine;
+    if (!file.fsync(diskErrorOf && (() => diskErrorOf('sync', basename(path)) !== undefined)))
+      fail('EIO', 'fsync');
   }
 
   /** Returns the end of a sync that starts now. Closing the descriptor meanwhile does not disturb it. */
@@ -168,7 +179,7 @@ export class SyncFs {
   readFile(target: Path | number, options?: Options): Buffer | string {
     const { encoding, flag = 'r' } = optionsOf(options);
     return this.#using(target, flag, (fd) => {
-      const [open, { content }] = this.#file(fd, 'read');
+      const [open, content] = this.#readable(fd);
       const bytes = Buffer.from(content.subarray(open.position));
       open.position += bytes.length;
       return encoding ? bytes.toString(encoding) : bytes;
@@ -181,7 +192,9 @@ export class SyncFs {
       target,
       flag || 'w',
       (fd) => {
-        this.write(fd, bytesOf(data, encoding));
+        let rest = bytesOf(data, encoding);
+        do rest = rest.subarray(this.write(fd, rest));
+        while (rest.length > 0);
         if (flush === true) this.fsync(fd);
       },
       mode,
@@ -361,6 +374,12 @@ export class SyncFs {
     this.#machine.files();
     const open = this.#open.get(fd) ?? fail('EBADF', syscall);
     return [open, open.entry === 'directory' ? fail('EISDIR', syscall) : open.entry];
+  }
+
+  #readable(fd: number): readonly [OpenFile, Buffer] {
+    const [open, { history, content }] = this.#file(fd, 'read');
+    if (history && this.#machine.diskErrorOf?.('read', basename(open.path))) fail('EIO', 'read');
+    return [open, content];
   }
 
   #using<Result>(target: Path | number, flag: string, use: (fd: number) => Result, mode?: unknown): Result {

@@ -88,6 +88,8 @@ export class PythonGuest implements Guest {
       env: { ...env, ...Object.fromEntries(own.map(([name, value]) => [name, translate(value)])) },
     };
     const { losesPower, syncDelayUs } = machine;
+    // Its files are read and written in C.
+    if (machine.diskErrorOf !== undefined) machine.unsupported(message('disk.errors-in-python').text);
     this.step(['start', settings, { root: paths.root, losesPower, hasSlowSyncs: syncDelayUs !== undefined }]);
   }
 

@@ -73,5 +73,7 @@ function restarts(event: FaultEvent, node: string): boolean {
   if (event.kind === 'heal') return event.started.includes(node);
   if (event.kind !== 'stop') return false;
   const kind = faultNamed(event.fault)?.kind;
-  return (kind === 'crashes' || kind === 'disks') && (event.nodes?.includes(node) ?? true);
+  return (
+    (kind === 'crashes' || kind === 'disks' || kind === 'bad-disks') && (event.nodes?.includes(node) ?? true)
+  );
 }

@@ -49,6 +49,10 @@ export const observers: Readonly<Record<Witness, Observer>> = {
   'node-down': ofEffect('node-down'),
   'node-paused': ofEffect('node-paused'),
   'power-lost': ofEffect('power-lost'),
+  // A node need not touch its disk during one short fault.
+  'call-failed': { ...ofEffect('call-failed'), isPooled: true },
+  'space-exhausted': { ...ofEffect('space-exhausted'), isPooled: true },
+  'data-corrupted': { ...ofEffect('data-corrupted'), isPooled: true },
   'clock-shifted': ofEffect('clock-shifted'),
   'link-cut': ofEffect('link-cut'),
   'link-slowed': ofEffect('link-slowed'),

@@ -121,6 +121,7 @@ export class StateWatch implements SampledStates {
       // A user's own fault may restart a node unnoticed, or erase its data.
       if (kind === 'custom') this.stopAt(action.fault);
       if (kind === 'kill' && action.erases === true) this.stop(message('invariants-ended-by-erasure'));
+      if (kind === 'disk' && action.trouble?.kind === 'corrupt') this.stop(message('disk.invariants-ended'));
       if (kind === 'kill' || kind === 'stop') this.onEnded();
     }
   }

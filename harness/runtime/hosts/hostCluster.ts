@@ -168,6 +168,7 @@ export class HostCluster {
         return;
       case 'create':
       case 'discard':
+      case 'disk':
       case 'custom':
         throw new HarnessError(message('not-on-hosts'));
     }

@@ -8,12 +8,7 @@
 #include <sys/uio.h>
 
 #define TO_THE_END (INT64_MAX / 2)
-#define AT_POSITION (-1)
 enum { WRITERS_MAX = 4096 };
-
-typedef struct {
-  off_t at, length;
-} Range;
 
 /*
  * A thread whose last call was a synchronous write. The end of a call cannot be seen, so the write may be pending until
@@ -58,7 +53,7 @@ static bool has_writer(const Disk *disk, ino_t inode) {
 }
 
 /* Fails where Yama forbids it, as on Ubuntu outside namespaces. Saving more of the file is slower, but as correct. */
-static bool read_memory(pid_t thread, uint64_t address, void *into, size_t length) {
+bool read_memory(pid_t thread, uint64_t address, void *into, size_t length) {
   struct iovec here = {into, length}, there = {(void *)address, length};
   return process_vm_readv(thread, &here, 1, &there, 1, 0) == (ssize_t)length;
 }
@@ -73,8 +68,7 @@ static off_t length_of_vector(pid_t thread, uint64_t address, uint64_t count) {
   return length;
 }
 
-/* The bytes that a call may overwrite. */
-static Range range_of(const struct seccomp_notif *call) {
+Range range_of(const struct seccomp_notif *call) {
   const __u64 *args = call->data.args;
   off_t at = AT_POSITION;
   switch (call->data.nr) {
@@ -110,7 +104,7 @@ static bool must_survive(const struct seccomp_data *data, unsigned flags) {
   return data->nr == SYS_ioctl;
 }
 
-static bool read_descriptor(pid_t thread, int fd, off_t *position, unsigned *flags) {
+bool read_descriptor(pid_t thread, int fd, off_t *position, unsigned *flags) {
   char path[64], text[128] = "";
   sprintf(path, "/proc/%d/fdinfo/%d", thread, fd);
   int info = open(path, O_RDONLY);
@@ -146,6 +140,7 @@ static void on_synced(const struct stat *status) {
     if (file != NULL) {
       disk->synced += file->writes;
       note_synced(disk, file);
+      note_last_write(find_synced(disk, file), file);
     }
     on_stray_synced(disk, status);
   }
@@ -189,6 +184,11 @@ static bool before_change(Disk *disk, const struct seccomp_notif *call, int fd, 
   bool is_watched = is_counted && reach == FOLLOWED;
   if (is_watched) disk->watched++;
   else if (is_counted) on_stray_write(disk, reach, link, path, status);
+  if (disk->lost_count > 0) {
+    Range range = range_of(call);
+    off_t at = flags & O_APPEND ? status->st_size : range.at == AT_POSITION ? position : range.at;
+    rewrite_lost(disk, status, at, at + range.length);
+  }
   if (is_synchronous(&call->data, flags)) {
     disk->synced += is_watched;
     on_synced(status);

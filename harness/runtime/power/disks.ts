@@ -2,12 +2,14 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
+import { constants } from 'node:os';
 import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Damage, DiskWrites, PowerLoss } from '../../contract/runtime.ts';
 import { compileUnplug } from './unplug.ts';
 import { brokenFileIn } from '../../contract/brokenFile.ts';
+import type { DiskError, FailingCall } from '../../contract/diskTrouble.ts';
 
 /** Why a power loss left a disk alone, by the third word of the watcher's answer. */
 const obstacles: Readonly<Record<string, string>> = {
@@ -19,6 +21,8 @@ const obstacles: Readonly<Record<string, string>> = {
 const namedMax = 5;
 
 export class Disks {
+  /** Nodes that start from now on wait for the watcher before each read too, which makes them slower. */
+  mayFailReads = false;
   private readonly program: string;
   /** The name of the watcher's socket, and the secret that nodes must present there. */
   private readonly address = [`ordeal-${randomUUID()}`, randomUUID()];
@@ -65,7 +69,7 @@ export class Disks {
       ...this.address,
       String(disk),
       folder,
-      syncsInstantly ? 'instant' : 'real',
+      `${syncsInstantly ? 'instant' : 'real'}${this.mayFailReads ? ',reads' : ''}`,
     ];
   }
 
@@ -109,6 +113,23 @@ export class Disks {
     const what = `${damage}: ${bytes} unsynced bytes were lost, in ${where}`;
     const broken = brokenFileIn({ file: basename(Buffer.from(hexPath, 'hex').toString()), how });
     return { bytes, what, ...(broken && { broken }) };
+  }
+
+  /** Sets which calls fail, unless they stay the `same`. Returns the first that has failed, once. */
+  async failCalls(
+    disk: number,
+    calls: FailingCall | 'growth' | 'none' | 'same',
+  ): Promise<{ readonly file: string; readonly error: DiskError } | undefined> {
+    const [result, hexName] = (await this.ask(`fail ${disk} ${calls}`)).split(' ');
+    if (hexName === undefined) return undefined;
+    const error = Number(result) > 0 ? 'short' : Number(result) === -constants.errno.EIO ? 'EIO' : 'ENOSPC';
+    return { file: Buffer.from(hexName, 'hex').toString(), error };
+  }
+
+  /** For each file that a node has synced, by inode: the offset before which no byte belongs to its last write. */
+  async lastWrites(disk: number): Promise<ReadonlyMap<string, number>> {
+    const pairs = (await this.ask(`synced ${disk}`)).matchAll(/(\d+):(\d+)/g);
+    return new Map(pairs.map(([, inode, offset]) => [inode!, Number(offset)]));
   }
 
   async close(): Promise<void> {

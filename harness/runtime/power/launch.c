@@ -34,6 +34,9 @@ static struct sock_filter filter[] = {
     WATCH(SYS_fsync), WATCH(SYS_fdatasync),
     WATCH(SYS_sync), WATCH(SYS_syncfs), WATCH(SYS_msync),
 
+    /* install_filter turns these off unless they may have to fail. */
+    WATCH(SYS_read), WATCH(SYS_readv), WATCH(SYS_pread64), WATCH(SYS_preadv),
+
     /* These can sync without a system call. Programs fall back to ordinary calls, as on a kernel that lacks them. */
     REFUSE(SYS_io_uring_setup), REFUSE(SYS_io_setup),
 
@@ -58,7 +61,9 @@ static int try_filter(void) {
 }
 
 /* Returns the listener. An ordinary user must first give up setuid programs. */
-int install_filter(void) {
+int install_filter(bool watches_reads) {
+  for (size_t i = 0; i < sizeof filter / sizeof *filter && !watches_reads; i++)
+    if (filter[i].code == (BPF_JMP | BPF_JEQ | BPF_K) && is_read_call(filter[i].k)) filter[i + 1].k = SECCOMP_RET_ALLOW;
   int listener = try_filter();
   if (listener < 0 && errno == EACCES && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0) listener = try_filter();
   return must(listener, "the kernel refuses a seccomp listener");
@@ -80,7 +85,7 @@ int launch(const char *name, const Greeting *greeting, char **command) {
   socklen_t length = address_of(name, &address);
   int channel = must(socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0), "socket");
   must(connect(channel, (struct sockaddr *)&address, length), "the watcher of the disks is gone");
-  int listener = install_filter();
+  int listener = install_filter(greeting->may_fail_reads);
   /* Without a watcher, even an error message would wait forever. */
   if (greet(channel, greeting, listener) < 0) _exit(127);
   close(listener);

@@ -112,5 +112,6 @@ Loss lose_power(Disk *disk, Damage damage, unsigned seed) {
   spare_strays(disk);
   for (int i = 0; i < disk->file_count && !disk->is_shared; i++) undo_file(disk, disk->files[i], damage, &loss);
   forget_all(disk);
+  undo_failed_syncs(disk);
   return loss;
 }

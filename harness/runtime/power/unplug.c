@@ -3,7 +3,7 @@
  *
  *   unplug probe                                             fails, with the reason, if the kernel cannot do it
  *   unplug watch NAME SECRET                                 keeps the undo logs of a cluster
- *   unplug launch NAME SECRET DISK FOLDER SYNCS COMMAND...   runs a node under that watcher; SYNCS is real or instant
+ *   unplug launch NAME SECRET DISK FOLDER CALLS COMMAND...   runs a node under that watcher; CALLS may name instant (syncs) and reads
  */
 #include "unplug.h"
 #include <stddef.h>
@@ -28,12 +28,12 @@ static int probe(void) {
     fputs("/proc belongs to another process namespace\n", stderr);
     return 1;
   }
-  install_filter();
+  install_filter(false);
   return 0;
 }
 
-static Greeting greeting_of(const char *secret, const char *disk, const char *folder, const char *syncs) {
-  Greeting greeting = {.disk = atoi(disk), .is_instant = strcmp(syncs, "instant") == 0};
+static Greeting greeting_of(const char *secret, const char *disk, const char *folder, const char *calls) {
+  Greeting greeting = {.disk = atoi(disk), .is_instant = strstr(calls, "instant"), .may_fail_reads = strstr(calls, "reads")};
   snprintf(greeting.secret, sizeof greeting.secret, "%s", secret);
   must(realpath(folder, greeting.folder) == NULL ? -1 : 0, folder);
   return greeting;

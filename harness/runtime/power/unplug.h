@@ -59,7 +59,7 @@ typedef struct {
   bool is_outside;
 } File;
 
-/* A file that the program has synced. It serves only to explain a loss. */
+/* A file that the program has synced. A failing disk strikes those, and they explain a loss. */
 typedef struct {
   dev_t device;
   ino_t inode;
@@ -67,7 +67,23 @@ typedef struct {
   long birth_ns;
   /* How much of it is on the disk for good. */
   off_t size;
+  /* No byte before this belongs to the last write that was synced. */
+  off_t last_write_at;
 } Synced;
+
+/* The changes that a failed sync marked clean, and the size that the file had then. */
+typedef struct {
+  File *file;
+  off_t size;
+} Lost;
+
+typedef enum { SOUND, FAILS_SYNCS, FAILS_WRITES, FAILS_READS, IS_FULL } Trouble;
+
+/* The bytes that a call may overwrite. */
+typedef struct {
+  off_t at, length;
+} Range;
+#define AT_POSITION (-1)
 
 /* Whether a power loss can undo a write, or why not. */
 typedef enum {
@@ -130,13 +146,20 @@ typedef struct {
   /* Those of the last power loss, after at most one earlier file that was read. */
   Spared spared[FILES_MAX + 1];
   int stray_count, spared_count;
+  Trouble trouble;
+  /* What the first call that met the trouble returned, or 0, and the base name of its file until that has been reported. */
+  long failed_with;
+  char failed_file[NAME_MAX + 1];
+  /* Oldest first. */
+  Lost lost[FILES_MAX];
+  int lost_count;
 } Disk;
 
 /* What a node sends to the watcher when it starts, together with its seccomp listener. */
 typedef struct {
   char secret[64];
   int disk;
-  bool is_instant;
+  bool is_instant, may_fail_reads;
   char folder[PATH_MAX];
 } Greeting;
 
@@ -155,13 +178,23 @@ long must(long result, const char *what);
 socklen_t address_of(const char *name, struct sockaddr_un *address);
 
 /* launch.c */
-int install_filter(void);
+int install_filter(bool watches_reads);
 int launch(const char *name, const Greeting *greeting, char **command);
 
 /* watch.c */
 int watch(const char *name, const char *secret);
 
+/* failures.c */
+bool is_read_call(int number);
+long failure_of(Disk *disk, int listener, const struct seccomp_notif *call);
+void note_last_write(Synced *synced, const File *file);
+void rewrite_lost(Disk *disk, const struct stat *status, off_t from, off_t to);
+void undo_failed_syncs(Disk *disk);
+
 /* calls.c */
+bool read_memory(pid_t thread, uint64_t address, void *into, size_t length);
+bool read_descriptor(pid_t thread, int fd, off_t *position, unsigned *flags);
+Range range_of(const struct seccomp_notif *call);
 void before_call(Disk *disk, int listener, const struct seccomp_notif *call);
 
 /* unsynced.c */
@@ -172,6 +205,8 @@ File *add_file(Disk *disk, const char *path, const struct stat *status);
 void save_range(Disk *disk, File *file, off_t at, off_t length);
 Synced *find_synced(Disk *disk, const File *file);
 void note_synced(Disk *disk, const File *file);
+void detach_file(Disk *disk, File *file);
+void free_file(File *file);
 void forget_file(Disk *disk, File *file);
 void forget_all(Disk *disk);
 void forget_deleted(Disk *disk);

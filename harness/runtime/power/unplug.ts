@@ -11,7 +11,16 @@ import { findProgram } from '../netns/systemPath.ts';
 import { isLinux } from '../platform.ts';
 import { joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
 
-const sources = ['unplug.c', 'launch.c', 'watch.c', 'calls.c', 'unsynced.c', 'strays.c', 'undo.c'];
+const sources = [
+  'unplug.c',
+  'launch.c',
+  'watch.c',
+  'calls.c',
+  'unsynced.c',
+  'strays.c',
+  'undo.c',
+  'failures.c',
+];
 const timeoutMs = 60_000;
 /** The first that lets an intercepted call proceed. */
 const kernelMin = '5.5';

@@ -107,23 +107,32 @@ Synced *find_synced(Disk *disk, const File *file) {
 /* Its size is set when the file is forgotten. */
 void note_synced(Disk *disk, const File *file) {
   if (find_synced(disk, file) != NULL) return;
-  disk->synced_files[disk->next_synced] = (Synced){file->device, file->inode, birth_ns_of(file), 0};
+  disk->synced_files[disk->next_synced] = (Synced){file->device, file->inode, birth_ns_of(file), 0, 0};
   disk->next_synced = (disk->next_synced + 1) % FILES_MAX;
 }
 
-/* Does nothing for NULL. */
-void forget_file(Disk *disk, File *file) {
-  if (file == NULL) return;
+/* Takes the file out of the undo log, but leaves it its pages. */
+void detach_file(Disk *disk, File *file) {
   Synced *synced = find_synced(disk, file);
   if (synced != NULL) synced->size = lseek(file->fd, 0, SEEK_END);
   int index = 0;
   while (disk->files[index] != file) index++;
   memmove(disk->files + index, disk->files + index + 1, (--disk->file_count - index) * sizeof file);
   disk->page_count -= file->page_count;
+}
+
+void free_file(File *file) {
   for (int i = 0; i < file->page_count; i++) free(file->pages[i].bytes);
   close(file->fd);
   free(file->pages);
   free(file);
+}
+
+/* Does nothing for NULL. */
+void forget_file(Disk *disk, File *file) {
+  if (file == NULL) return;
+  detach_file(disk, file);
+  free_file(file);
 }
 
 void forget_all(Disk *disk) {

@@ -6,6 +6,8 @@
  *   ready DISK               the node serves, so its writes count ok
  *   count DISK               what became of those writes          WATCHED SYNCED UNFOLLOWED [WRITES:IS_READ:HEX_PATH]...
  *   down DISK                the node's processes are gone        ok
+ *   fail DISK CALLS          these fail from now on               [RESULT HEX_NAME] of the first that failed so far
+ *   synced DISK              where last writes begin              [INODE:OFFSET]...
  *   lose DISK DAMAGE SEED    they are gone, and the power fails   BYTES FILES seen|shared|hidden
  */
 #include "unplug.h"
@@ -66,7 +68,13 @@ static void on_greeting(const char *secret) {
 static void on_call(int listener, Disk *disk) {
   struct seccomp_notif call = {0};
   if (ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &call) < 0) return;
-  before_call(disk, listener, &call);
+  long result = failure_of(disk, listener, &call);
+  if (result != 0) {
+    struct seccomp_notif_resp failure = {.id = call.id, .val = result > 0 ? result : 0, .error = result < 0 ? result : 0};
+    ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &failure);
+    return;
+  }
+  if (call.data.arch != NATIVE_ARCH || !is_read_call(call.data.nr)) before_call(disk, listener, &call);
   bool is_sync = call.data.arch == NATIVE_ARCH && (call.data.nr == SYS_fsync || call.data.nr == SYS_fdatasync);
   struct seccomp_notif_resp answer = {.id = call.id, .flags = is_sync && disk->is_instant ? 0 : SECCOMP_USER_NOTIF_FLAG_CONTINUE};
   ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &answer);
@@ -113,13 +121,40 @@ static void answer_count(const Disk *disk) {
   fflush(stdout);
 }
 
+/* Any other word, such as `same`, leaves the trouble as it is. */
+static void answer_failure(Disk *disk, const char *calls) {
+  static const char *const names[] = {[SOUND] = "none", [FAILS_SYNCS] = "sync", [FAILS_WRITES] = "write", [FAILS_READS] = "read", [IS_FULL] = "growth"};
+  if (disk->failed_file[0] != 0) printf("%ld ", disk->failed_with);
+  for (const char *byte = disk->failed_file; *byte != 0; byte++) printf("%02x", (unsigned char)*byte);
+  printf("\n");
+  fflush(stdout);
+  disk->failed_file[0] = 0;
+  for (Trouble trouble = SOUND; trouble <= IS_FULL; trouble++)
+    if (strcmp(calls, names[trouble]) == 0) disk->trouble = trouble, disk->failed_with = 0;
+}
+
+static void answer_synced(const Disk *disk) {
+  for (const Synced *file = disk->synced_files; file < disk->synced_files + FILES_MAX && file->inode != 0; file++)
+    printf("%lu:%ld ", (unsigned long)file->inode, (long)file->last_write_at);
+  printf("\n");
+  fflush(stdout);
+}
+
 static void on_command(void) {
-  char line[128], damage[8];
+  char line[128], damage[8], calls[8];
   int number;
   unsigned seed;
   if (fgets(line, sizeof line, stdin) == NULL) exit(0);
   if (sscanf(line, "lose %d %7s %u", &number, damage, &seed) == 3) {
     answer_loss(disk_numbered(number), damage, seed);
+    return;
+  }
+  if (sscanf(line, "fail %d %7s", &number, calls) == 2) {
+    answer_failure(disk_numbered(number), calls);
+    return;
+  }
+  if (sscanf(line, "synced %d", &number) == 1) {
+    answer_synced(disk_numbered(number));
     return;
   }
   if (sscanf(line, "count %d", &number) == 1) {

@@ -35,6 +35,7 @@ import { markVariable } from './supervisor/marked.ts';
 import { SupervisorClient } from './supervisorClient.ts';
 import type { Endpoint } from './nodeClient.ts';
 import type { Wiring } from './wiring.ts';
+import { FailingDisks } from '../power/failingDisks.ts';
 
 export interface ClusterOptions {
   readonly nodes: number;
@@ -103,6 +104,7 @@ export class ProcessCluster implements DrivenCluster {
   private closing: Promise<void> | undefined;
   private hasGrown = false;
   private disks: Disks | undefined;
+  private failingDisks: FailingDisks | undefined;
   private readonly diskPrng: Prng;
 
   private constructor(options: ClusterOptions) {
@@ -118,7 +120,7 @@ export class ProcessCluster implements DrivenCluster {
     const folder = join(cluster.options.folder, 'nodes');
     mkdirSync(folder, { recursive: true });
     const onFailed = (error: Error): void => cluster.watchers.forEach((watcher) => watcher.onFailed(error));
-    if (options.losesPower === true) cluster.disks = await Disks.open(folder, onFailed);
+    if (options.losesPower === true) cluster.useDisks(await Disks.open(folder, onFailed), folder);
     const supervisor = await SupervisorClient.start({
       program: await processProgram('supervisor'),
       seed: String(options.seed),
@@ -135,6 +137,14 @@ export class ProcessCluster implements DrivenCluster {
     const wiring = options.wiring?.(supervisor) ?? new LinkedNodes(supervisor, options.network);
     cluster.opened = { supervisor, wiring };
     return cluster;
+  }
+
+  private useDisks(disks: Disks, folder: string): void {
+    const { diskPrng: prng, applied, watchers } = this;
+    const report: ClusterWatcher['onDiskFailure'] = (node, failure) =>
+      watchers.forEach((watcher) => watcher.onDiskFailure?.(node, failure));
+    this.disks = disks;
+    this.failingDisks = new FailingDisks({ disks, folder, prng, applied, report });
   }
 
   get nodes(): readonly NodeId[] {
@@ -309,6 +319,10 @@ export class ProcessCluster implements DrivenCluster {
       // A failed node action is reported to the run. An unresponsive supervisor is fatal.
       const isStart = action.kind === 'start' || action.kind === 'create';
       if (error instanceof HarnessError && !isStart) throw error;
+      if (isStart && this.failingDisks?.mayStop(action.node) === true) {
+        await this.failingDisks.onStopped(action.node, (error as Error).message);
+        return null;
+      }
       if (isStart) this.reportNotStarted(action.node, error);
       return `${action.kind}: ${(error as Error).message}`;
     }
@@ -321,6 +335,7 @@ export class ProcessCluster implements DrivenCluster {
 
   /** A link's rule and a clock's offset are confirmed when they are set. */
   private isInForce(action: ClusterAction): boolean {
+    if (action.kind === 'disk') return false;
     return action.kind === 'link' || action.kind === 'clock' || this.state(action.node) !== 'up';
   }
 
@@ -345,6 +360,8 @@ export class ProcessCluster implements DrivenCluster {
         return this.slot(action.node).resume();
       case 'clock':
         return this.slot(action.node).setClock(action.offsetMs);
+      case 'disk':
+        return this.failingDisks!.set(action.node, action.trouble);
       case 'link':
       case 'custom':
         return Promise.resolve();
@@ -436,6 +453,9 @@ export class ProcessCluster implements DrivenCluster {
     if (slot?.onExit(exit) !== true) return;
     const errorLine = slot.errorLineOf(exit);
     const why = inEnglish(describeExit(exit)) + (errorLine === '' ? '' : `: ${errorLine}`);
+    // If the watcher has ended, it has said so itself.
+    if (this.failingDisks?.mayStop(exit.node) === true)
+      return void this.failingDisks.onStopped(exit.node, why).catch(() => undefined);
     const failure = slot.failureOf(exit);
     for (const watcher of this.watchers) watcher.onExited(exit.node, why, failure);
   }

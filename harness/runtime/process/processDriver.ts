@@ -25,6 +25,7 @@ import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 import type { ReadyClock } from './readyClock.ts';
 import type { Wiring } from './wiring.ts';
+import type { DiskFailure } from '../../contract/diskTrouble.ts';
 
 /** The cluster interface that the driver needs. ProcessCluster implements it. */
 export interface DrivenCluster {
@@ -45,6 +46,7 @@ export interface ClusterWatcher {
   readonly onNotStarted?: (node: NodeId, failure: ProcessFailure) => void;
   /** Called when a kill has damaged unsynced data. */
   readonly onDamaged?: (node: NodeId, loss: PowerLoss) => void;
+  readonly onDiskFailure?: (node: NodeId, failure: DiskFailure) => void;
   readonly onWrites?: (node: NodeId, writes: DiskWrites) => void;
   readonly onHeld?: (held: Held) => void;
   readonly onLeaseLost?: (node: NodeId, why: string) => void;
@@ -144,6 +146,7 @@ class ProcessDriver {
         this.report({ kind: 'exited', node, why, ...(failure && { failure }) }),
       onNotStarted: (node, failure) => this.report({ kind: 'not-started', node, failure }),
       onDamaged: (node, loss) => this.report({ kind: 'damaged', node, ...loss }),
+      onDiskFailure: (node, failure) => this.report({ kind: 'disk-failed', node, failure }),
       onWrites: (node, writes) => this.report({ kind: 'writes', node, writes }),
       onHeld: (held) => this.report({ kind: 'held', ...held }),
       onLeaseLost: (node, why) => this.report({ kind: 'lease-lost', node, why }),

@@ -97,6 +97,9 @@ export type FaultName =
   | 'flaky'
   | 'clock'
   | 'disk'
+  | 'disk-error'
+  | 'disk-full'
+  | 'corrupt'
   | 'membership';
 
 /**

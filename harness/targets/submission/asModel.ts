@@ -85,7 +85,9 @@ export function modelOf(manifest: Manifest, base: System): System {
       .survives(options)
       .filter((kind) => meant.includes(kind) && allowsFaultKind(kind, manifest.random));
     if (manifest.survivesClockSkew === true && !kinds.includes('clocks')) kinds.push('clocks');
-    return survivesPowerLoss ? [...kinds, 'disks'] : kinds;
+    if (survivesPowerLoss) kinds.push('disks');
+    if (survivesPowerLoss && manifest.survivesDiskFaults === true) kinds.push('bad-disks');
+    return kinds;
   };
   return {
     ...meantBy(base),

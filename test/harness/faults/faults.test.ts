@@ -68,8 +68,11 @@ describe('every fault', () => {
         const effect = fault(name).effect(params, view, createPrng(seed));
         assert.deepEqual(fault(name).effect(params, view, createPrng(seed)), effect);
         if ('unavailable' in effect) return;
-        const { down, paused, clocks, links } = unionOf([drifted(effect, 0)]);
-        assert(down.size + paused.size + clocks.size + links.size > 0 || size === 1, 'it does something');
+        const { down, paused, clocks, links, disks = new Map() } = unionOf([drifted(effect, 0)]);
+        assert(
+          down.size + paused.size + clocks.size + links.size + disks.size > 0 || size === 1,
+          'it does something',
+        );
         for (const { from, to } of effect.links ?? []) assert(from !== to && view.nodes.includes(from));
       }),
       { seed: 1, numRuns: 500 },
@@ -81,6 +84,8 @@ describe('every fault', () => {
       const { name } = known;
       // restart-all hits every node, and the other two need membership changes (members.test.ts).
       if (['restart-all', 'membership', 'rejoin-empty'].includes(name)) continue;
+      // These keep to one minority, whoever leads.
+      if (known.kind === 'bad-disks') continue;
       const params = known.generate(createPrng(1), { nodes: cluster(5).nodes, aim: 'leader' });
       const resolved = effectOf(name, params, cluster(5, 3)).resolved;
       assert.deepEqual(resolved['nodes'], ['n3'], name);
@@ -89,6 +94,25 @@ describe('every fault', () => {
         unavailable: 'no leader is known',
         isTransient: true,
       });
+    }
+  });
+
+  it('keeps failing disks to one minority, and spares a small cluster what it cannot tell from a power loss', () => {
+    for (let size = 1; size <= 7; size++) {
+      const view = cluster(size);
+      const troubles = faults
+        .filter(({ kind }) => kind === 'bad-disks')
+        .flatMap((one) =>
+          Array.from({ length: 50 }, (_, seed) => ({
+            ...one.defaults,
+            ...one.generate(createPrng(seed), view),
+          })).flatMap((params) => effectOf(one.name, params, view).disks!),
+        );
+      assert.equal(new Set(troubles.map(({ node }) => node)).size, Math.max(1, Math.ceil(size / 2) - 1));
+      assert.equal(
+        troubles.some(({ trouble }) => trouble.kind === 'corrupt' && !trouble.sparesEnd),
+        size >= 3,
+      );
     }
   });
 

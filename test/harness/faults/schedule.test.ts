@@ -118,8 +118,12 @@ describe('a schedule', () => {
   });
 
   it('has every fault at least once, even in a run of 8 s', () => {
-    const names = faults.map(({ name }) => name);
-    for (let seed = 0; seed < 50; seed++) {
+    // Reference nodes have no failing disks, and the members of a manifest's program are fixed.
+    const [ofModel, ofProgram] = ['bad-disks', 'members'].map((lacking) =>
+      faults.filter(({ kind }) => kind !== lacking).map(({ name }) => name),
+    );
+    for (let seed = 0; seed < 100; seed++) {
+      const names = seed < 50 ? ofModel! : ofProgram!;
       const schedule = generateSchedule(createPrng(seed), {
         ...defaults,
         faults: names,

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { ClusterState } from '../../../harness/faults/clusterState.ts';
 import type { Nemesis, NemesisStep } from '../../../harness/faults/nemesis.ts';
+import { needsRestart } from '../../../harness/contract/diskTrouble.ts';
 import { openLink, type ClusterAction, type LinkRule } from '../../../harness/contract/runtime.ts';
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
@@ -14,6 +15,7 @@ export const [n1, n2, n3, n4, n5] = nodes as [NodeId, NodeId, NodeId, NodeId, No
 export class ToyCluster {
   readonly down = new Set<NodeId>();
   readonly paused = new Set<NodeId>();
+  readonly disks = new Set<NodeId>();
   readonly clocks = new Map<NodeId, number>();
   readonly links = new Map<string, LinkRule>();
 
@@ -31,7 +33,8 @@ export class ToyCluster {
         throw new Error('this cluster has no custom faults');
       case 'kill':
       case 'stop':
-        assert(!this.down.has(action.node));
+        // A node that is down can still lose power.
+        assert(!this.down.has(action.node) || (action.kind === 'kill' && action.damage !== undefined));
         assert(
           action.kind === 'kill' || !this.paused.has(action.node),
           'a paused node cannot stop gracefully',
@@ -52,6 +55,17 @@ export class ToyCluster {
       case 'resume':
         assert(this.paused.delete(action.node));
         return;
+      case 'disk': {
+        const { node, trouble } = action;
+        assert(this.down.has(node) || (trouble !== null && !needsRestart(trouble)), 'it needs a restart');
+        assert(
+          trouble === null || trouble.kind === 'over' || !this.disks.has(node),
+          'one ends before the next',
+        );
+        if (trouble === null) assert(this.disks.delete(node));
+        else this.disks.add(node);
+        return;
+      }
       case 'clock':
         assert.notEqual(this.clocks.get(action.node) ?? 0, action.offsetMs, 'nothing is done twice');
         if (action.offsetMs === 0) this.clocks.delete(action.node);
@@ -69,6 +83,7 @@ export class ToyCluster {
   /** A node that is down does not count as paused. */
   matches(wanted: ClusterState): void {
     assert.deepEqual([...this.down].sort(), [...wanted.down.keys()].sort());
+    assert.deepEqual([...this.disks].sort(), [...(wanted.disks?.keys() ?? [])].sort());
     assert.deepEqual(
       [...this.paused].sort(),
       [...wanted.paused].filter((node) => !wanted.down.has(node)).sort(),

@@ -105,23 +105,33 @@ function pingAll(peers) {
     }
 }
 
+/** Undefined if the call fails. */
+function tried(call, action) {
+  try {
+    return action();
+  } catch ({ code }) {
+    note('failed', { call, error: code });
+    return undefined;
+  }
+}
+
 /** Notes what is left of the file, and then keeps appending to a new one. */
 function keepWriting(file) {
   const path = `${DATA}/${file}`;
   const block = Buffer.alloc(600, 'x');
-  if (fs.existsSync(path)) {
-    const bytes = fs.readFileSync(path);
-    const zeroed = bytes.filter((byte) => byte === 0).length;
-    const altered = bytes.filter((byte) => byte !== block[0]).length - zeroed;
-    note('found', { file, bytes: bytes.length, zeroed, altered });
+  const left = fs.existsSync(path) && tried('read', () => fs.readFileSync(path));
+  if (left) {
+    const zeroed = left.filter((byte) => byte === 0).length;
+    const altered = left.filter((byte) => byte !== block[0]).length - zeroed;
+    note('found', { file, bytes: left.length, zeroed, altered });
   }
   const descriptor = fs.openSync(path, 'w');
   fs.fsyncSync(descriptor);
   fs.fsyncSync(fs.openSync(DATA, 'r'));
   let bytes = 0;
   setInterval(() => {
-    bytes += fs.writeSync(descriptor, block);
-    if (file === 'synced') fs.fsyncSync(descriptor);
+    bytes += tried('write', () => fs.writeSync(descriptor, block)) ?? 0;
+    if (file === 'synced') tried('sync', () => fs.fsyncSync(descriptor));
     note('wrote', { file, bytes });
   }, everyMs);
 }

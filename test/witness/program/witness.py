@@ -1,7 +1,9 @@
 """witness.mjs for the simulator's Python and native guests. It prints the same notes, but starts no further processes."""
 import asyncio
+import errno
 import json
 import os
+import pathlib
 import re
 import signal
 import time
@@ -120,12 +122,20 @@ def send_ping(udp, way, peer):
         spawn(connect_once(way, peer, ping, sent_ms))
 
 
+def tried(call, action, *args):
+    """None if the call fails."""
+    try:
+        return action(*args)
+    except OSError as error:
+        note('failed', call=call, error=errno.errorcode[error.errno])
+        return None
+
+
 async def keep_writing(name):
     """Notes what is left of the file, and then keeps appending to a new one."""
     path = f'{DATA}/{name}'
-    if os.path.exists(path):
-        with open(path, 'rb') as file:
-            left = file.read()
+    left = tried('read', pathlib.Path(path).read_bytes) if os.path.exists(path) else None
+    if left is not None:
         zeroed = left.count(0)
         note('found', file=name, bytes=len(left), zeroed=zeroed, altered=len(left) - left.count(b'x') - zeroed)
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
@@ -134,9 +144,9 @@ async def keep_writing(name):
     size = 0
     while True:
         await asyncio.sleep(EVERY)
-        size += os.write(descriptor, b'x' * 600)
+        size += tried('write', os.write, descriptor, b'x' * 600) or 0
         if name == 'synced':
-            os.fsync(descriptor)
+            tried('sync', os.fsync, descriptor)
         note('wrote', file=name, bytes=size)
 
 

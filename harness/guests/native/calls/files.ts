@@ -40,6 +40,7 @@ import {
   unlessFull,
   untilPowerFails,
 } from './locations.ts';
+import { failedRead, failsSync, performWrite } from './failingCalls.ts';
 
 export const RWF = { HIPRI: 1, DSYNC: 2, SYNC: 4, NOWAIT: 8, APPEND: 16 } as const;
 const MS_SYNC = 4;
@@ -168,8 +169,9 @@ function awaitDisk({ kernel }: Caller, file: DiskFile | null, work: DiskWork, re
   const firstNs = stallNs(kernel, true);
   if (firstNs === 0)
     return kernel.after(syncNs(kernel), () => {
-      durableOf(kernel, file, work)?.fsync(file && file.inode.realNumber);
-      return result;
+      const durable = durableOf(kernel, file, work);
+      const hasFailed = durable?.fsync(file && file.inode.realNumber, failsSync(kernel, file)) === false;
+      return hasFailed ? -errno.EIO : result;
     });
   let isDone = false;
   startDiskWork(kernel, file, work, () => (isDone = true), firstNs);
@@ -192,7 +194,7 @@ function requireRoom({ kernel, process }: Caller, bytes: number): void {
 
 /** Has Linux perform the current call, which changes the file. */
 export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: Arguments = []): Outcome {
-  const result = unlessFull(caller, caller.tracee.perform(args));
+  const result = performWrite(caller, file) ?? unlessFull(caller, caller.tracee.perform(args));
   if (!noteChange(caller, file, result)) return result;
   const work = diskWorkOf(file, syncs);
   return work === undefined ? result : awaitDisk(caller, file, work, result);
@@ -217,8 +219,8 @@ function allocate(caller: Caller, file: DiskFile, mode: number, offset: number, 
 }
 
 /** Has Linux perform the current call, which reads a file. */
-export function readFile({ thread, tracee }: Caller): Outcome {
-  const result = tracee.perform();
+export function readFile({ kernel, thread, tracee }: Caller, file: DiskFile): Outcome {
+  const result = failedRead(kernel, file) ?? tracee.perform();
   if (result > 0) thread.progressed();
   return result;
 }

@@ -155,11 +155,11 @@ function sendFile(caller: Caller, target: OpenFile, fd: number, offsetAt: number
 
 export const transferCalls: Calls = {
   read: call([anyFile, pointer, long], (caller, file, address, length) => {
-    if (file instanceof DiskFile) return readFile(caller);
+    if (file instanceof DiskFile) return readFile(caller, file);
     return length === 0 ? 0 : receive(caller, file, [{ address, length }]);
   }),
   readv: call([anyFile, pointer, int], (caller, file, address, count) => {
-    if (file instanceof DiskFile) return readFile(caller);
+    if (file instanceof DiskFile) return readFile(caller, file);
     const spans = spansAt(caller, address, count);
     return spans.every(({ length }) => length === 0) ? 0 : receive(caller, file, spans);
   }),

@@ -17,6 +17,7 @@ export const O = {
   CREAT: 0o100,
   EXCL: 0o200,
   TRUNC: 0o1000,
+  APPEND: 0o2000,
   NONBLOCK: 0o4000,
   /** O_SYNC includes it. */
   DSYNC: 0o10000,

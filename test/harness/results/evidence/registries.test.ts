@@ -118,7 +118,8 @@ async function verdictOnProcesses(fault: string, performed: typeof harmless): Pr
 }
 
 describe('the evidence of every fault', () => {
-  for (const { name } of faults) {
+  // Only programs have failing disks (../../faults/badDisks.test.ts).
+  for (const { name } of faults.filter(({ kind }) => kind !== 'bad-disks')) {
     it(`${name} passes, but not if its injector does nothing`, () => {
       assert.deepEqual(verdictsOf(planWith(name), simulated(planWith(name))), [true, true]);
       const plan = planWith(name);
