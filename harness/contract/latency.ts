@@ -48,3 +48,9 @@ export interface ClientShare {
   readonly region: string;
   readonly share: number;
 }
+
+/** Whether messages that store something have delays of their own. Only a reference model says which those are. */
+export function hasSlowWrites({ between }: NetworkLatency): boolean {
+  const links = Object.values(between).flatMap((targets) => Object.values(targets));
+  return links.some(({ write, other }) => JSON.stringify(write) !== JSON.stringify(other));
+}

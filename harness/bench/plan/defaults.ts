@@ -6,14 +6,14 @@ import { isOnLoopback } from '../system.ts';
 import { defaultNetwork, programNetwork } from './setup.ts';
 import { simulatedProgramOf, systemNetwork } from './targets.ts';
 
-/** For a simulated program, and for a `--system` whose links can be delayed. A `baseline` can be compared only on its own network. */
+/** For a user's program, and for a `--system` whose links can be delayed. A `baseline` can be compared only on its own network. */
 export async function withProgramNetwork(
   config: BenchConfig,
   baseline: Pick<BenchResults, 'network'> | undefined,
 ): Promise<BenchConfig> {
   const { latency, system } = config;
   if (latency !== undefined) return config;
-  if (simulatedProgramOf(config) !== undefined)
+  if (config.submission !== undefined || simulatedProgramOf(config) !== undefined)
     return {
       ...config,
       latency: baseline?.network.name === defaultNetwork ? defaultNetwork : programNetwork,

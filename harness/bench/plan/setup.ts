@@ -55,8 +55,8 @@ export const keyChoices = [{ name: 'uniform' }, { name: 'zipfian' }] as const;
 /** On this network, quorum sizes matter more than CPU noise, and writes replicate slowly enough to cause stale reads. */
 export const defaultNetwork = 'lnkd-disk';
 /**
- * For a user's program in virtual time, and for a `--system`. `defaultNetwork` delays the messages that store something, which a program reveals only by
- * its HTTP methods. This one delays all messages alike and no disk, and varies enough to cause stale reads too.
+ * For a user's program, and for a `--system`. `defaultNetwork` delays the messages that store something, which only a reference model
+ * reveals. This one delays all messages alike and no disk, and varies enough to cause stale reads too.
  */
 export const programNetwork = 'exponential:2ms';
 

@@ -1,5 +1,6 @@
 /** Figures that a subject is compared with. Each takes a short simulation of its own. */
 import type { Measured, ReferenceFigures } from '../../contract/bench.ts';
+import { hasSlowWrites } from '../../contract/latency.ts';
 import { oneRoundOptions } from '../../decision/findings.ts';
 import { realLatencyRate, shortEffort } from '../plan/effort.ts';
 import { systemOf, type BenchSetup } from '../plan/setup.ts';
@@ -19,14 +20,14 @@ const atOnce = { afterMs: [0], readsPerRun: 1200, errorMax: 0.015 };
 
 /**
  * The quorum model with a program's sizes: ABD if the program claims what ABD gives, and otherwise one round. Undefined unless the
- * program takes `r` and `w`, and the model responds.
+ * program takes `r` and `w`, the network delays both alike, and the model responds.
  */
 export async function referenceFor(
   setup: BenchSetup,
   program: VirtualSystem,
 ): Promise<ReferenceFigures | undefined> {
   const { target, model, config, subject } = program;
-  if (!takesQuorumSizes(target)) return undefined;
+  if (!takesQuorumSizes(target) || hasSlowWrites(setup.network)) return undefined;
   const majority = Math.floor(config.nodes / 2) + 1;
   const atMajorities = { ...config.options, r: majority, w: majority };
   const isAbd = claimsLinearizable({ description: { claim: model.claim(atMajorities) } });

@@ -72,7 +72,7 @@ export function benchCommand(): Command {
         'try several values, such as r=1,3 or r=1..3; several sweeps try every combination',
       ).argParser(repeated),
       flag('latency', {
-        byDefault: `${defaultNetwork}, measured at LinkedIn; ${programNetwork} for --system, and for your program with --sim`,
+        byDefault: `${defaultNetwork}, measured at LinkedIn; ${programNetwork} for --system and for your program`,
       }),
       new Option('--sim', 'only in virtual time: fast and deterministic'),
       new Option('--real', 'only on real processes'),

@@ -37,8 +37,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   "the model's built-in rubric": 'la rúbrica incluida para el modelo',
   "the rubric's model": 'el modelo de la rúbrica',
   "the rubric's, or quorum": 'el de la rúbrica, o quorum',
-  'lnkd-disk, measured at LinkedIn; exponential:2ms for --system, and for your program with --sim':
-    'lnkd-disk, medida en LinkedIn; exponential:2ms para --system, y para tu programa con --sim',
+  'lnkd-disk, measured at LinkedIn; exponential:2ms for --system and for your program':
+    'lnkd-disk, medida en LinkedIn; exponential:2ms para --system y para tu programa',
   'all quorum sizes, one-round and ABD': 'todos los tamaños de quórum, con una ronda y con ABD',
   'in all regions equally': 'en todas las regiones por igual',
   'as a majority does, at least 1': 'tantos como tolera una mayoría, y al menos 1',

@@ -380,8 +380,7 @@ export class SocketNetwork {
     if (this.hasLink(from, to)) {
       const sent = packet();
       trace?.source.sent(from, to, sent.shown, site);
-      const isWrite = personality.measured !== undefined && beginsHttpWrite(bytes);
-      this.network.dispatch(from, to, sent, arrive, isWrite ? 'write' : 'other');
+      this.network.dispatch(from, to, sent, arrive, 'other');
     } else if (from === observer || to === observer) simulation.scheduler.after(0, arrive);
     else simulation.scheduler.after(clientHopUs(personality, this.clientPrng), arrive);
   }
@@ -433,9 +432,4 @@ export class SocketNetwork {
   private freePort(): number {
     return ephemeral.first + (this.portsTaken++ % ephemeral.count);
   }
-}
-
-/** By the rule of the links between real processes: a request that is not a GET or a HEAD stores something. */
-function beginsHttpWrite(bytes: Buffer | null): boolean {
-  return bytes !== null && /^(?:POST|PUT|PATCH|DELETE) /.test(bytes.toString('latin1', 0, 7));
 }

@@ -2,7 +2,7 @@
 import type { SubjectResults } from '../../../harness/contract/bench.ts';
 import { percent } from '../../data/format.ts';
 import { isFresh, isLinearizable, keeps } from '../../../harness/decision/choice.ts';
-import type { NetworkLatency } from '../../../harness/contract/latency.ts';
+import { hasSlowWrites } from '../../../harness/contract/latency.ts';
 import { listNames } from '../listNames.ts';
 import { modeNames, type BenchView, type SubjectView } from '../view.ts';
 import type { Language } from '../../../harness/contract/language.ts';
@@ -38,29 +38,13 @@ export function caveatsOf(view: BenchView, answer: Answer, requirements: Require
   if (missing > 0) caveats.push(words.missing(missing, subjects.length));
   if (subjects.some(({ load }) => load?.runs.some(({ isDisturbed }) => isDisturbed)))
     caveats.push(words.busy);
-  if (subjects.some(({ results }) => results.isSimulatedProgram))
-    caveats.push(words.withoutCpuTime, aboutDelays(view));
-  if (subjects.some(({ results }) => results.isRealProgram) && hasSlowWrites(view.results.network))
-    caveats.push(words.delaysByMethod(view.results.network.name));
+  if (subjects.some(({ results }) => results.isSimulatedProgram)) caveats.push(words.withoutCpuTime);
+  const hasProgram = subjects.some(({ results }) => results.isRealProgram ?? results.isSimulatedProgram);
+  if (hasProgram && hasSlowWrites(view.results.network))
+    caveats.push(words.withoutSlowWrites(view.results.network.name));
   if (view.results.network.name === 'loopback') caveats.push(words.withoutNamespaces);
   if (view.results.isGridPruned) caveats.push(words.prunedGrid);
   return caveats;
-}
-
-/** Whether a simulated program's delays depend on its HTTP methods, and whether a reference model has the same ones. */
-function aboutDelays({ results: { network }, subjects, language }: BenchView): string {
-  const words = answerWords[language];
-  if (hasSlowWrites(network)) return words.delaysByMethod(network.name);
-  const hasReference = subjects.some(
-    ({ results, measured }) => results.isSimulatedProgram !== true || measured?.reference !== undefined,
-  );
-  return hasReference ? words.equalDelaysWithReference : words.equalDelays;
-}
-
-/** Whether messages that store something have delays of their own. */
-function hasSlowWrites({ between }: NetworkLatency): boolean {
-  const links = Object.values(between).flatMap((targets) => Object.values(targets));
-  return links.some(({ write, other }) => JSON.stringify(write) !== JSON.stringify(other));
 }
 
 function aboutBest(view: BenchView, { best, ties }: Answer, requirements: Requirements): readonly string[] {

@@ -47,11 +47,8 @@ const english = {
     `${missing} of ${subjects} configurations were not measured or did not respond.`,
   withoutCpuTime:
     'Virtual time does not measure a program’s CPU time, so latencies are lower bounds, and no throughput is given.',
-  equalDelays: 'GET, POST and all other messages between nodes get the same delays.',
-  equalDelaysWithReference:
-    'GET, POST and all other messages between nodes get the same delays, in the program and in the reference.',
-  delaysByMethod: (network: string) =>
-    `On ${network}, a POST, PUT, PATCH or DELETE between a program’s nodes takes as long as a disk write, even if it only reads. With --latency exponential:2ms, all messages get the same delays.`,
+  withoutSlowWrites: (network: string) =>
+    `Nothing says which of a program’s messages store something, so none got the longer delay that writes have on ${network}.`,
   prunedGrid:
     'Only the quorum sizes that could be recommended for these requirements were simulated. --sweep measures others.',
   notForFreshness:
@@ -131,11 +128,8 @@ export const answerWords: ByLanguage<typeof english> = {
     missing: (missing, subjects) => `Configuraciones sin medir o sin respuesta: ${missing} de ${subjects}.`,
     withoutCpuTime:
       'El tiempo virtual no mide el tiempo de CPU de un programa: las latencias son cotas inferiores, y no se da el rendimiento.',
-    equalDelays: 'GET, POST y los demás mensajes entre nodos tienen los mismos retardos.',
-    equalDelaysWithReference:
-      'GET, POST y los demás mensajes entre nodos tienen los mismos retardos, en el programa y en la referencia.',
-    delaysByMethod: (network) =>
-      `En ${network}, un POST, PUT, PATCH o DELETE entre los nodos de un programa tarda lo que una escritura en disco, aunque solo lea. Con --latency exponential:2ms, todos los mensajes tienen los mismos retardos.`,
+    withoutSlowWrites: (network) =>
+      `Nada indica qué mensajes de un programa guardan algo, así que ninguno tuvo el retardo mayor que tienen las escrituras en ${network}.`,
     prunedGrid:
       'Solo se simularon los tamaños de quórum que podrían recomendarse con estos requisitos. --sweep mide otros.',
     notForFreshness:

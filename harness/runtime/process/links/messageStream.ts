@@ -5,7 +5,6 @@
  */
 import { closesConnections, type DirectedLink, type RuleWatcher } from './link.ts';
 import type { MessageLabel } from '../../../contract/breakpoint.ts';
-import type { Leg } from '../../../contract/latency.ts';
 import type { MessageGate } from '../../../simulator/messageGate.ts';
 import type { Frame } from '../../../wire/frameParser.ts';
 
@@ -80,7 +79,8 @@ export class MessageStream implements RuleWatcher {
     const headerBytes = this.kind === 'datagrams' ? datagramHeaderBytes : 0;
     const bytes = item.kind === 'frame' ? item.frame.bytes.length + headerBytes : 0;
     const jitterShare = this.link.rule.jitterMs > 0 ? this.link.prng.next() : 0;
-    const travelMs = item.kind === 'frame' ? this.link.travelMs(this.legOf(item.frame)) : 0;
+    // Nothing says which of a program's messages store something.
+    const travelMs = item.kind === 'frame' ? this.link.travelMs('other') : 0;
     this.queue.push({ item, bytes, arrivedMs: now(), travelMs, jitterShare, held: false });
     this.queuedBytes += bytes;
     // A blocked outlet would keep the item queued until the link has healed.
@@ -110,13 +110,6 @@ export class MessageStream implements RuleWatcher {
     if (this.kind === 'requests' && closesConnections(this.link.rule)) return this.dropAll();
     if (this.hasGap && this.link.rule.mode !== 'silent') return this.dropAll();
     this.pump();
-  }
-
-  /** For black-box programs, any request other than GET or HEAD is assumed to be a write. */
-  private legOf({ method }: Frame): Leg {
-    return this.kind === 'answers' || method === '' || method === 'GET' || method === 'HEAD'
-      ? 'other'
-      : 'write';
   }
 
   private pump(): void {

@@ -8,7 +8,6 @@ import { runBench } from '../../../../harness/bench/runBench.ts';
 import { outcomeText } from '../../../../harness/cli/bench/outcome.ts';
 import type { BenchResults } from '../../../../harness/contract/bench.ts';
 import { ProgramError } from '../../../../harness/contract/exit.ts';
-import type { Language } from '../../../../harness/contract/language.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { itLong } from '../../../depth.ts';
@@ -28,9 +27,13 @@ describe('the default network of a benchmark', () => {
   const ofProgram = { ...ofModels, submission: 'program' };
   const measuredOn = (name: string): Pick<BenchResults, 'network'> => ({ network: networkNamed(name) });
 
-  it('changes only for a simulated program', async () => {
+  it('changes only for a program', async () => {
     assert.equal((await withProgramNetwork(ofProgram, undefined)).latency, 'exponential:2ms');
-    for (const config of [ofModels, { ...ofProgram, sim: false }, { ...ofProgram, latency: 'lnkd-disk' }])
+    assert.equal(
+      (await withProgramNetwork({ ...ofProgram, sim: false }, undefined)).latency,
+      'exponential:2ms',
+    );
+    for (const config of [ofModels, { ...ofProgram, latency: 'lnkd-disk' }])
       assert.deepEqual(await withProgramNetwork(config, undefined), config);
   });
 
@@ -39,13 +42,13 @@ describe('the default network of a benchmark', () => {
     assert.equal((await withProgramNetwork(ofProgram, measuredOn('lan'))).latency, 'exponential:2ms');
   });
 
-  it('is said to delay by HTTP method, if a program is measured on real processes', () => {
+  it('is said to have no slower writes for a program', () => {
     const model = made.subject('store', { real: made.measured() });
     const program = { ...model, isRealProgram: true } as const;
     const said = (subject: typeof model, network: string): string =>
       outcomeText({ ...made.results(subject), ...measuredOn(network) }, []).replace(/\s+/g, ' ');
-    assert.match(said(program, 'lnkd-disk'), /On lnkd-disk, a POST.* With --latency exponential:2ms/);
-    assert.doesNotMatch(said(program, 'exponential:2ms') + said(model, 'lnkd-disk'), /POST/);
+    assert.match(said(program, 'lnkd-disk'), /none got the longer delay that writes have on lnkd-disk/);
+    assert.doesNotMatch(said(program, 'exponential:2ms') + said(model, 'lnkd-disk'), /longer delay/);
   });
 });
 
@@ -83,22 +86,12 @@ describe('a benchmark of a program in virtual time', function () {
       `${slow} ms, not ${all!.reference!.writeMs}`,
     );
     assert.match(results.repro, /--latency exponential:2ms/);
-
-    const said = (shown: BenchResults, language: Language): string =>
-      outcomeText(shown, [], false, language).replace(/\s+/g, ' ');
-    const sameDelays = /get the same delays, in the program and in the reference/;
-    assert.match(said(results, 'en'), sameDelays);
-    assert.match(said(results, 'es'), /los mismos retardos, en el programa y en la referencia/);
-    assert.match(readFileSync(join(folder, 'bench.html'), 'utf8'), sameDelays);
-    const onDisks = { ...results, network: networkNamed('lnkd-disk') };
-    assert.match(said(onDisks, 'en'), /On lnkd-disk, a POST.* takes as long as a disk write/);
-    assert.match(said(onDisks, 'es'), /En lnkd-disk, un POST.* tarda lo que una escritura en disco/);
   });
 
   itLong('gives a read the same latency whether the nodes ask each other with GET or with POST', async () => {
     rmSync(submission, { recursive: true });
     cpSync('test/submissions/quorum-python', submission, { recursive: true });
-    const flags = { sim: true, set: ['r=2', 'w=2'], seed: 1, submission, out };
+    const flags = { sim: true, set: ['r=2', 'w=2'], latency: 'lnkd-disk', seed: 1, submission, out };
     const withGet = await runBench(flags);
     const file = join(submission, 'register.py');
     const source = readFileSync(file, 'utf8')
@@ -111,9 +104,7 @@ describe('a benchmark of a program in virtual time', function () {
     const [get, post] = [withGet, withPost].map(({ results }) => results.subjects[0]!.sim!);
     assert.equal(post!.loads[0]!.all.errors, 0);
     assert.equal(post!.loads[0]!.read.response.meanMs, get!.loads[0]!.read.response.meanMs);
-    // The writes of both take two round trips.
-    const ratio = post!.loads[0]!.write.response.meanMs! / post!.reference!.writeMs!;
-    assert(Math.abs(ratio - 1) < 0.15, `a write takes ${ratio} times as long as in the reference`);
+    assert.equal(post!.reference, undefined);
   });
 
   it('measures a counter by its own operations', async () => {
