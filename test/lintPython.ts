@@ -11,6 +11,7 @@ const folders = {
   'harness/guests/native/debugger': [],
   // Written for beginners, without annotations.
   'harness/grading/units': [],
+  'test/harness/grading/units/programs': [],
   'test/examples/job-queue': [],
 };
 

@@ -82,7 +82,8 @@ function rowsIn(file: string): readonly MistakeRow[] {
   return rows as readonly MistakeRow[];
 }
 
-function edited(solution: Sources, edits: MistakeRow['edits'], where: string): Sources {
+/** Throws UsageError. */
+export function edited(solution: Sources, edits: MistakeRow['edits'], where: string): Sources {
   return edits.reduce((sources, edit) => {
     try {
       return replace(edit.replace, edit.with)(sources);
