@@ -19,7 +19,7 @@ export class OverlapEpisode extends Episode {
     const { overlap = 1, sizes } = statement;
     const keys = Array.from({ length: keyCount }, () => clients.newKey());
     const groups = Math.floor(Math.min(updatesMax, sizes?.updates ?? updatesDefault) / overlap);
-    clients.busy = prng.pick(layout.nodes);
+    if (!clients.hasLeader) clients.busy = prng.pick(layout.nodes);
     const peers = layout.nodes.filter((node) => node !== clients.busy);
     // Until a program has had time to find its peers, it need not serve requests.
     if (clients.readsAskPeers) yield { ...clients.read(keys[0]!, clients.busy), retries: true };
@@ -28,7 +28,10 @@ export class OverlapEpisode extends Episode {
       const updated = Array.from({ length: overlap }, () => shared ?? prng.pick(keys));
       for (const [at, key] of updated.entries())
         yield at === newsAt ? clients.update(key, prng.pick(peers)) : outweighing(clients.update(key));
-      yield* [answers, ...clients.look([...new Set(updated)], true), tick];
+      // Reads of every key at every node would cost more than all the updates.
+      const [first, ...others] = new Set(updated);
+      yield* [answers, ...others.map((key) => clients.read(key, clients.busy))];
+      yield* [...clients.look([first!], true), tick];
     }
   }
 }

@@ -8,8 +8,13 @@ import { delayMaxMsDefault, drawAbsence } from './drawFaults.ts';
 import { answers, outweighing, quietMs, timerMs, type Actions } from './drawRequests.ts';
 import { Episode } from './episode.ts';
 
-/** One turn for each. Updates that come at once race in the node's threads. Those further apart fall into each other's replication. */
-const gapsMs = [0, 3, 30];
+/** Updates that come together race in the node's threads. Spaced ones fall into each other's replication. */
+type Burst = 'together' | 'close' | 'spaced' | 'single';
+
+const gapsMs: Readonly<Record<Burst, number>> = { together: 0, close: 3, spaced: 30, single: 0 };
+const bursts: readonly Burst[] = ['together', 'close', 'spaced'];
+/** Where leaders are elected, the messages about one update could make another safe. So a single one follows a quiet period. */
+const burstsBehindProxy: readonly Burst[] = [...bursts, 'single', 'single'];
 /** A burst fits into it, and a round trip stays well within a timeout. */
 const slowMs = 200;
 /** Until the threads that were held have finished. */
@@ -21,10 +26,11 @@ export class RaceEpisode extends Episode {
     // The last look has cut the links, and a program may take this long to trust them again.
     if (clients.readsAskPeers) yield { wait: 1000 * statement.patience };
     if (!clients.hasLeader) clients.busy = prng.pick(layout.nodes);
-    for (const gapMs of prng.shuffle(gapsMs)) {
+    for (const burst of prng.shuffle(layout.proxy === undefined ? bursts : burstsBehindProxy)) {
       yield* this.findLeader();
-      const keys = this.keysOfBurst(gapMs);
-      yield* this.race(keys, gapMs);
+      if (burst === 'single') yield { wait: quietMs[1]! };
+      const keys = this.keysOf(burst);
+      yield* this.race(keys, gapsMs[burst]);
       yield* this.loseNode([...new Set(keys)]);
     }
     yield* this.ending();
@@ -41,9 +47,10 @@ export class RaceEpisode extends Episode {
   }
 
   /** The key of each update. Two updates of one key may disturb each other, but either hides the loss of the other. */
-  private keysOfBurst(gapMs: number): readonly string[] {
+  private keysOf(burst: Burst): readonly string[] {
     const { prng, statement, clients } = this;
-    const shared = gapMs < Math.max(...gapsMs) && prng.chance(0.6) ? clients.newKey() : undefined;
+    if (burst === 'single') return [clients.newKey()];
+    const shared = burst !== 'spaced' && prng.chance(0.6) ? clients.newKey() : undefined;
     return Array.from({ length: statement.overlap ?? 1 }, () => shared ?? clients.newKey());
   }
 

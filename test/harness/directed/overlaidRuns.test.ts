@@ -169,8 +169,8 @@ describe('an episode of races', () => {
       const statement = { ...common, data, faults };
       const episode = [...new RaceEpisode('k', statement, { nodes, proxy }, createPrng(1)).actions()];
       const holding = changesIn(episode).filter(({ holdsThreads }) => holdsThreads);
-      assert.equal(holding.length, 6);
-      for (let turn = 0; turn < 3; turn++) {
+      const sizes: number[] = [];
+      for (let turn = 0; 2 * turn < holding.length; turn++) {
         const [before, released] = holding.slice(2 * turn);
         const [slow, held] = before!.faults;
         const node = slow!.from![0]!;
@@ -179,13 +179,14 @@ describe('an episode of races', () => {
         const rest = episode.slice(episode.indexOf(before!));
         const loss = changesIn(rest)[2]!;
         const burst = requestsIn(rest.slice(0, rest.indexOf(loss)));
-        assert.equal(burst.length, proxy === undefined ? 5 : 4);
+        sizes.push(burst.length);
         assert(burst.every(({ send, at }) => send === 'write' && at === node));
         assert.deepEqual(rest[rest.indexOf(loss) - 1], { wait: 'answers' });
         assert(loss.faults.length > 0 && loss.holdsThreads === undefined);
         for (const { mode, nodes: alone, from, to } of loss.faults)
           assert(mode !== 'hold' && [alone, from, to].some((group) => String(group) === String(node)));
       }
+      assert.deepEqual(sizes.sort(), proxy === undefined ? [5, 5, 5] : [1, 1, 4, 4, 4]);
     });
 });
 
