@@ -8,6 +8,7 @@ import { heal, isolate, rejoin, separate } from '../tests/raftSteps.ts';
 import { majorityAvailable } from '../tests/singleCopy.ts';
 import { appears, cutFromPeers, rivalCampaigns, staleReader } from '../tests/staleReaders.ts';
 import { marginMs, outageSteps, service, type Entry, type Look } from './outages.ts';
+import { whileServed } from './steps.ts';
 
 const needingFailover = {
   ...staleReader,
@@ -64,22 +65,6 @@ const servedDuring = (fault: Step, value: number, withinMs: number): readonly St
   { ...ownCopyRead(`k${value}`), withinMs },
 ];
 
-/** Node `behind` misses a write, and has a head start in the election. Of the two that have the write, only `survivor` restarts. */
-const electionWith = (behind: number, survivor: number, value: number): readonly Step[] => [
-  isolate([behind], 'behind'),
-  awaitLeader(10 + value),
-  write(`k${value}`, value),
-  { start: 'kill', nodes: [survivor] },
-  { start: 'kill', nodes: allBut(behind).filter((node) => node !== survivor) },
-  { wait: 2000, isPaced: true },
-  heal,
-  { stop: 'kill', isFirst: true },
-  // If these two elect no leader, the write must still be there once all are back.
-  { ...awaitLeader(20 + value), otherwise: [{ stop: 'kill' }, appears(`k${value}`, value)] },
-  appears(`k${value}`, value),
-  { stop: 'kill' },
-];
-
 /** Writes that only node 1 can log. They leave one of the proxy's six clients free. */
 const strandedWrites = (firstValue: number): readonly Step[] => [
   ...[0, 1, 2, 3, 4].map((index): Step => ({
@@ -93,14 +78,45 @@ const strandedWrites = (firstValue: number): readonly Step[] => [
 const copyAt = (node: number, entries: readonly Entry[], firstRead: OperationStep): readonly Step[] => [
   isolate(allBut(node), 'others'),
   firstRead,
-  ...entries.map(({ key, value }) => appears(key, value)),
+  ...whileServed(entries.map(({ key, value }) => appears(key, value))),
   rejoin('others'),
 ];
 
-/** For a test that is not about where the proxy reads. */
-const copyIfServed: Look = (node, entries) => [
+/**
+ * For a test that is not about where the proxy reads. A read through the proxy alone proves little: it may go to a node that still shows
+ * a write which the leader has lost.
+ */
+const copiesIfServed = (group: readonly number[], entries: readonly Entry[]): readonly Step[] => [
   { wait: catchUpMs },
-  ...copyAt(node, entries, { ask: 'read', key: 'another', at: 'any', otherwise: [] }),
+  ...whileServed(
+    group.flatMap((node) => copyAt(node, entries, { ask: 'read', key: 'another', at: 'any', otherwise: [] })),
+  ),
+];
+
+/**
+ * Until the only running node has campaigned several times. Its term is then too far ahead for a node that restarts to win its first
+ * election. So it gets to ask for that node's vote, whatever timeouts the two draw.
+ */
+const campaignsAlone: Step = { wait: 'timeout' };
+
+const entryOf = (value: number): Entry => ({ key: `k${value}`, value });
+
+/** Node `behind` misses a write, and is the first candidate. Of the two that have the write, only `survivor` restarts. */
+const electionWith = (behind: number, survivor: number, value: number): readonly Step[] => [
+  isolate([behind], 'behind'),
+  awaitLeader(10 + value),
+  write(`k${value}`, value),
+  { start: 'kill', nodes: [survivor] },
+  { start: 'kill', nodes: allBut(behind).filter((node) => node !== survivor) },
+  campaignsAlone,
+  heal,
+  { stop: 'kill', isFirst: true },
+  // If these two elect no leader, the write must still be there once all are back.
+  { ...awaitLeader(20 + value), otherwise: [{ stop: 'kill' }, appears(`k${value}`, value)] },
+  appears(`k${value}`, value),
+  // It has just been part of a majority, so it cannot be merely behind.
+  ...copiesIfServed([behind], [entryOf(value)]),
+  { stop: 'kill' },
 ];
 
 const caughtUp: Look = (node, entries) => [
@@ -286,25 +302,32 @@ export const electionUnitTests: readonly DirectedTest[] = [
       { start: 'kill', nodes: [2] },
       { start: 'kill', nodes: [3] },
       heal,
+      // The first message of node 2 tells node 1 of the later term, and no other gets through.
+      { hold: { node: 2, after: { direction: 'sent', count: 1 } } },
       { stop: 'kill', isFirst: true },
+      { wait: visibleMs },
+      { start: 'kill', nodes: [2], as: 'voter' },
+      { hold: null },
+      campaignsAlone,
+      { stop: 'kill', as: 'voter' },
       servedWrite(28),
       appears('x', 8),
-      ...copyIfServed(1, [
-        { key: 'x', value: 8 },
-        { key: 'y', value: 9 },
-      ]),
+      ...copiesIfServed(
+        [1],
+        [
+          { key: 'x', value: 8 },
+          { key: 'y', value: 9 },
+        ],
+      ),
       // The discarded entries must not return with a restart, and neither must the first leadership.
       { stop: 'kill' },
       { start: 'kill', nodes: [1] },
-      awaitLeader(17),
+      write('k17', 17),
       write('z', 7),
       { stop: 'kill' },
       { wait: visibleMs },
       awaitLeader(16),
-      ...copyIfServed(1, [
-        { key: 'x', value: 8 },
-        { key: 'z', value: 7 },
-      ]),
+      ...copiesIfServed([1], [{ key: 'x', value: 8 }, entryOf(17), { key: 'z', value: 7 }]),
     ],
   },
   {
@@ -315,13 +338,19 @@ export const electionUnitTests: readonly DirectedTest[] = [
     steps: [
       write('y', 9),
       appears('y', 9),
-      { start: 'partition', nodes: 'others', mode: 'hold' },
+      // A write may give up at the first news of a later term. So that must be the next leader's entries, not a vote or a response.
+      isolate('others', 'election'),
       { wait: failoverMs },
-      // The next leader's entries reach node 1 while the write waits there for a majority.
+      { start: 'partition', nodes: 'others', mode: 'hold' },
+      rejoin('election'),
+      { start: 'slow', from: [1], to: 'others', delayMs: 100, jitterMs: 0, bytesPerSecond: null },
+      { wait: 'exchange' },
+      // They reach node 1 while the write waits there for a majority.
       {
         ...{ ask: 'write', value: 8, at: 'any', expect: 'anything' },
         interrupt: { after: { direction: 'received', count: 1 }, by: [{ stop: 'partition' }] },
       },
+      { stop: 'slow' },
       { ...appears('x', 8), needsSuccess: true },
     ],
   },
@@ -329,9 +358,13 @@ export const electionUnitTests: readonly DirectedTest[] = [
     ...electedLeader,
     name: 'rival-leaders',
     mistake: message('mistake-rival-leaders'),
-    steps: rivalCampaigns.map((step) =>
-      'ask' in step && step.key === 'ready' ? { ...step, otherwise: [] } : step,
-    ),
+    steps: [
+      ...rivalCampaigns.map((step) =>
+        'ask' in step && step.key === 'ready' ? { ...step, otherwise: [] } : step,
+      ),
+      heal,
+      ...copiesIfServed([2, 3], [{ key: 'x', value: 1 }]),
+    ],
   },
   {
     ...needingFailover,

@@ -158,9 +158,10 @@ export const storageNodeTests: readonly DirectedTest[] = [
       { ask: 'read', at: 'each', expect: 'anything', isOfLog: true },
       { ask: 'read', key: 'another', at: 1 },
       writeStatus(2, 403, message('is-follower')),
-      // The two common shapes: a single write, and a batch.
+      // The common shapes: a single write, and a batch with or without its position.
       replicateAtLeader({ probe: 5, _seq: 1 }),
       replicateAtLeader({ start: 0, entries: [] }),
+      replicateAtLeader([]),
     ],
   },
   {
