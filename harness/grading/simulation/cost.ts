@@ -17,8 +17,8 @@ export const seedLimit: CallLimit = { atStart: 400_000, perSecond: 0 };
 /** Only the first seeds are weighed. Giving up later would save little. */
 const weighedSeeds = 5;
 
-/** What the runs of a search may cost on average. */
-export const searchCallsPerRun = 30_000;
+/** What the runs of a search may cost on average. A Go counter that synchronizes every 0.4 s needs 39,000. */
+export const searchCallsPerRun = 50_000;
 
 /** A storm may need the faults of one run, so other tests and runs are still tried. But each storm is dear. */
 export const stormsMax = 3;
