@@ -224,6 +224,8 @@ export class ToyRuntime {
     switch (action.kind) {
       case 'custom':
         throw new Error('this cluster has no custom faults');
+      case 'disk':
+        throw new Error('this cluster has no disks');
       case 'kill':
       case 'stop':
         assert(!this.down.has(action.node), `${action.node} is stopped twice`);

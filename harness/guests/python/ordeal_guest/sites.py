@@ -35,7 +35,8 @@ is_on = False
 _has_messages_on_stdout = False
 _statement_count = 0
 _trail_numbers = itertools.count()
-# By the number of a trail: the statements that it has run in this step, in the order in which each first ran, with its caller.
+# By the number of a trail: the statements that it has run in this step, in the order in which each first ran,
+# with its caller.
 _turns: dict[int, dict[tuple[CodeType, int], list[Frame]]] = {}
 # The debugger's: what to call with the frame, before the statement of this moment runs.
 stops: dict[Moment, Callable[[FrameType], None]] = {}
@@ -220,7 +221,7 @@ def _new_trail() -> _Trail:
 
 
 def _caller_of(frame: FrameType) -> list[Frame]:
-    """The program's function that called this one, or else started its thread or task. Empty if there is none."""
+    """The program's function that called this one, or else started its thread or task. Empty if none did."""
     return [one for one in frames_of(_stack(frame)[1:]) + _trail().started_by if one[2]][:1]
 
 

@@ -42,7 +42,14 @@ describe('availability during a failure', () => {
       const availability = new Availability({ steadyMs: 2000 });
       availability.onFailure('begin', 1e9);
       for (let ns = 0; ns < 2e9; ns += 1e7)
-        availability.onOperation({ kind: 'read', phase: 'measured', intendedNs: ns, startNs: ns, endNs: ns, outcome });
+        availability.onOperation({
+          kind: 'read',
+          phase: 'measured',
+          intendedNs: ns,
+          startNs: ns,
+          endNs: ns,
+          outcome,
+        });
       return availability.wasFailing;
     };
     assert.deepEqual([wasFailing('ok'), wasFailing('info')], [false, true]);
