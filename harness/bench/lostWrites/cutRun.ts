@@ -66,6 +66,8 @@ interface Cut {
   readonly nemesis: Nemesis;
   /** The leader wrote it last, and it is not counted. A write to another shard's key would be no takeover. */
   readonly takeoverKey: string;
+  /** No leader was named, and several nodes acknowledged writes. Any of them may only have forwarded those. */
+  readonly isGuess: boolean;
   /** When the links were down. */
   sinceNs?: number;
   /** When another node first acknowledged `takeoverKey`. */
@@ -114,7 +116,8 @@ export class CutRun implements Run {
     const acknowledged = this.acknowledged.length;
     if (cut?.sinceNs === undefined || readBack === undefined)
       return { lost: null, acknowledged, outageMs: null };
-    const { sinceNs, replacedNs, hasAcknowledged } = cut;
+    const { sinceNs, replacedNs, hasAcknowledged, isGuess } = cut;
+    if (isGuess && readBack.lost === 0) return { lost: null, acknowledged, outageMs: null };
     // A leader that acknowledged writes on its own, and came back before it was replaced, was only lucky.
     const tookEffect = replacedNs !== undefined || !hasAcknowledged || !this.options.plan.hasFailover;
     const isCounted = readBack.lost > 0 || (tookEffect && readBack.undecided === 0);
@@ -184,11 +187,13 @@ export class CutRun implements Run {
     const writesAt = (node: NodeId): number => acknowledged.filter((write) => write.node === node).length;
     const leader = this.namedLeader ?? plan.nodes.toSorted((a, b) => writesAt(b) - writesAt(a))[0]!;
     const nodes = [leader, ...plan.nodes.filter((node) => node !== leader)].slice(0, plan.size);
+    const isGuess =
+      this.hasLeader && this.namedLeader === undefined && writesAt(leader) < acknowledged.length;
     const lastAtLeader = acknowledged.findLastIndex(({ node }) => node === leader);
     const takeoverKey = acknowledged.splice(lastAtLeader, 1)[0]!.key;
     const nemesis = nemesisOf('minority-cut', description.roster.nodes, nodes);
     this.phase = 'cut';
-    this.cut = { nodes, nemesis, takeoverKey, hasAcknowledged: false };
+    this.cut = { nodes, nemesis, takeoverKey, isGuess, hasAcknowledged: false };
     this.apply(nemesis.advance(0, leader));
   }
 

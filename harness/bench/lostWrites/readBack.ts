@@ -35,6 +35,8 @@ export class ReadBack {
   undecided = 0;
   private readonly options: ReadBackOptions;
   private readonly unread: Written[];
+  /** No node showed these before `agreeByNs`. They may only be late, so they are read once more then. */
+  private readonly missing: Written[] = [];
   private readonly agreeByNs: number;
   private readonly endByNs: number;
   private busyReaders: number;
@@ -54,7 +56,11 @@ export class ReadBack {
   }
 
   private readNext(): void {
-    if (this.options.port.nowNs > this.endByNs) this.undecided += this.unread.splice(0).length;
+    const { port } = this.options;
+    if (port.nowNs >= this.agreeByNs) this.unread.push(...this.missing.splice(0));
+    else if (this.unread.length === 0 && this.missing.length > 0)
+      return port.timers.set(() => this.readNext(), this.agreeByNs);
+    if (port.nowNs > this.endByNs) this.undecided += this.unread.splice(0).length;
     const write = this.unread.pop();
     if (write === undefined) this.busyReaders--;
     else this.read(write, []);
@@ -84,7 +90,9 @@ export class ReadBack {
       return port.timers.set(() => this.read(write, []), port.inMs(retryMs));
     // Without a leader, a node that lacks a write is only stale. With one, it may be the node whose data will prevail.
     const isKept = seen.has('present') && !(hasLeader && seen.has('absent'));
-    if (agree && seen.has('absent')) this.lost++;
+    const isMissing = agree && seen.has('absent');
+    if (isMissing && port.nowNs < this.agreeByNs) this.missing.push(write);
+    else if (isMissing) this.lost++;
     else if (!isKept) this.undecided++;
     this.readNext();
   }

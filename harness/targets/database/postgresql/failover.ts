@@ -42,7 +42,9 @@ export function nextStep(
 ): 'wait' | 'detach' | 'promote' {
   const needed = any === 0 ? 1 : count - any + 1;
   const areOrphaned = visible.every(({ orphanedMs }) => orphanedMs !== null && orphanedMs >= promoteAfterMs);
-  if (visible.length < needed || !areOrphaned) return 'wait';
+  // Only a failover attaches a standby again, so one that has begun is finished, even if the primary is back.
+  const hasBegun = visible.some(({ isDetached }) => isDetached);
+  if (visible.length < needed || !(areOrphaned || hasBegun)) return 'wait';
   if (count === 1) return 'promote';
   if (!standby.isDetached) return 'detach';
   const longest = visible.reduce((best, other) => (other.received > best.received ? other : best));

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { CutRun, cutDeadlineMs } from '../../../../harness/bench/lostWrites/cutRun.ts';
 import { cutsOf, notCut, totalOf } from '../../../../harness/bench/lostWrites/cuts.ts';
+import { ReadBack } from '../../../../harness/bench/lostWrites/readBack.ts';
 import { shortEffort } from '../../../../harness/bench/plan/effort.ts';
 import { lostWritesOf } from '../../../../harness/bench/simulated/lostWrites.ts';
 import { simulateRun } from '../../../../harness/bench/simulated/simulateLoad.ts';
@@ -50,6 +51,34 @@ describe('a count of lost writes', function () {
     };
     assert.equal(stated!.hasFailover, false);
     assert.deepEqual([await lostWith(true), await lostWith(false)], [null, 0]);
+  });
+
+  it('is not tested if no leader is named, and several nodes acknowledge writes', async () => {
+    const system = systemNamed('quorum', '2ms', ['r=2', 'w=2']);
+    const { description } = systemNamed('raft', '2ms', []);
+    const plan = cutsOf(system, 50)[0]!;
+    const run = new CutRun({ ...system, description, plan, seed: 1 });
+    await simulateRun(system, run, '1', cutDeadlineMs(plan));
+    assert.equal(run.results().lost, null);
+  });
+
+  it('takes no write for lost that every node shows late', () => {
+    const timers: (readonly [callback: () => void, atNs: number])[] = [];
+    const port = {
+      nowNs: 0,
+      inMs: (ms: number) => port.nowNs + ms * 1e6,
+      timers: { set: (callback: () => void, atNs: number) => void timers.push([callback, atNs]) },
+    };
+    const invoke = ({ action: { key } }, _: number, done: (result: object) => void): void =>
+      done({ type: 'ok', result: key === 'late' && port.nowNs > 5e9 ? 1 : null });
+    const written = ['late', 'gone'].map((key) => ({ key, value: 1 }));
+    const options = { nodes: ['n1', 'n2'], hasLeader: true, readers: 1, patienceMs: 20_000 };
+    const readBack = new ReadBack(written, { ...options, clients: { invoke }, port });
+    for (const [callback, atNs] of timers) {
+      port.nowNs = atNs;
+      callback();
+    }
+    assert.deepEqual([readBack.isDone, readBack.lost, readBack.undecided], [true, 1, 0]);
   });
 
   it('cuts off the leader alone, and with the largest minority', () => {

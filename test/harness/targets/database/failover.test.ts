@@ -21,6 +21,11 @@ describe("PostgreSQL's failover manager", () => {
     assert.deepEqual(stepsOf([orphan(5, false), streaming], 2, 0), ['wait', 'wait']);
   });
 
+  it('goes on if the primary comes back to one standby after another was detached', () => {
+    const streaming = { orphanedMs: null, isDetached: false, received: 7 };
+    assert.deepEqual(stepsOf([orphan(5), streaming], 2, 2), ['wait', 'detach']);
+  });
+
   it('waits while a commit may be only on a standby that is down', () => {
     assert.deepEqual(
       [0, 1, 2].flatMap((any) => stepsOf([orphan(5)], 2, any)),
