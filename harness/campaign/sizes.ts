@@ -16,7 +16,7 @@ import { Refusal } from '../engine/refusal.ts';
 import { quietPersonality } from '../simulator/personality.ts';
 import type { SimSubject } from './subject.ts';
 import { timedProfiles } from './trials/profiles.ts';
-import { trialOf, type Trial } from './trials/trial.ts';
+import { judgeTrial, trialOf, type Trial } from './trials/trial.ts';
 import { excessMessagesMax } from './trials/planScenario.ts';
 import { hurried, planTrial, type Campaign } from './trials/trialPlan.ts';
 
@@ -80,7 +80,10 @@ async function whyNotWorking(subject: SimSubject): Promise<Phrase | null> {
       excessMessagesMax,
     };
     const simulated = await subject.simulate(plan);
-    const trial = trialOf(plan, simulated);
+    const results = judgeTrial(plan, simulated);
+    const trial = trialOf(plan, simulated, results);
+    // A doubt does not show that the size is wrong, and the seed's own run will raise it.
+    if (results.valid !== false && results.gaps.some(({ code }) => code === 'unsettled')) return null;
     // By chance, all of a few writes may have gone to followers.
     const hasServed = simulated.history.some(({ type, process }) => type === 'ok' && process !== 'nemesis');
     if (trial.outcome === 'passed' || (trial.vacuous && hasServed)) return null;

@@ -127,9 +127,16 @@ describe('a program that serves its state', function () {
   });
 
   it('is not accused of losing entries that it has compacted', async () => {
-    const { failures, caveats } = await simulate({ ...quick, submission: raft('compacts'), seeds: 2 });
-    assert.deepEqual(failures, []);
-    assert.match(caveats.join('\n'), /the invariants on logs were not checked/);
+    const result = await simulate({
+      ...quick,
+      submission: raft('compacts'),
+      seeds: 2,
+      timeLimit: 4,
+      rate: 20,
+    });
+    assert.deepEqual(result.failures, []);
+    assert.doesNotMatch(result.caveats.join('\n'), /does not work/);
+    assert.match(JSON.stringify(result), /unless a snapshot/);
   });
 
   itLong('may use its own names, or an adapter', async () => {
