@@ -10,6 +10,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
 import { corruptions, failingCalls, type DiskTrouble } from '../contract/diskTrouble.ts';
+import { message } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type ClusterView, type Fault, type FaultEffect, type Unavailable } from './fault.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets } from './targets.ts';
@@ -68,7 +69,8 @@ export const corrupt: Fault = {
     const { files } = params;
     if (typeof files !== 'string')
       throw new MalformedEntry('the parameter "files" of a fault must be a pattern such as "*.wal"');
-    const sparesEnd = view.nodes.length < redundantNodesMin && how !== 'truncate';
+    const sparesEnd = view.nodes.length < redundantNodesMin;
+    if (sparesEnd && how === 'truncate') return { unavailable: message('no-end-to-lose').text };
     return effectOf({ kind: 'corrupt', how, files, sparesEnd }, how, { params, view, prng });
   },
 };

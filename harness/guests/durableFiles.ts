@@ -77,7 +77,8 @@ export class DurableFiles {
     this.sync(wanted);
     const now = this.synced.get(wanted ?? '');
     if (wanted === null || now === undefined) return true;
-    const history = this.histories.getOrInsert(wanted, new SyncHistory());
+    const history = this.histories.get(wanted) ?? new SyncHistory();
+    this.histories.set(wanted, history);
     const hasFailed = fails !== undefined && !before.head.equals(now.head) && fails();
     if (!hasFailed) history.onSync(before.head, now.head);
     // The zeros at the end of a reserved file are on the disk too.

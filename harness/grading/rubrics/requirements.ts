@@ -9,7 +9,8 @@ import { filterTests, type FilteredItem } from './omissions.ts';
 /** The item for a program that need not survive crashes. Its manifest must also say so. */
 export function withoutCrashes(item: RubricItem): RubricItem {
   const { random } = item;
-  const isCrash = (name: string): boolean => ['crashes', 'disks'].includes(faultNamed(name)?.kind ?? '');
+  const isCrash = (name: string): boolean =>
+    ['crashes', 'disks', 'bad-disks'].includes(faultNamed(name)?.kind ?? '');
   if (random?.faults === undefined) return item;
   return { ...item, random: { ...random, faults: random.faults.filter((name) => !isCrash(name)) } };
 }

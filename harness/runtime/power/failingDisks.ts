@@ -1,6 +1,6 @@
 /** The troubles of real nodes' disks (contract/diskTrouble.ts). The watcher makes calls fail, and files are corrupted from here. */
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { nodeNumber, type NodeId } from '../../base/ids.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Prng } from '../../base/prng.ts';
@@ -42,10 +42,12 @@ export class FailingDisks {
     );
     if (trouble === null) this.troubles.delete(node);
     else this.troubles.set(node, trouble);
-    const corruptions = this.corruptions.getOrInsert(node, []);
+    const corruptions = this.corruptions.get(node) ?? [];
+    this.corruptions.set(node, corruptions);
     if (trouble === null && corruptions.at(-1)?.repair() === true) corruptions.pop();
     if (trouble?.kind !== 'corrupt') return;
-    const files = syncedFilesIn(join(this.parts.folder, node), await disks.lastWrites(nodeNumber(node)));
+    const folder = join(realpathSync(this.parts.folder), node);
+    const files = syncedFilesIn(folder, await disks.lastWrites(nodeNumber(node)));
     const corruption = Corruption.among(files, trouble, prng);
     if (corruption === undefined) return;
     corruptions.push(corruption);
@@ -72,16 +74,25 @@ export class FailingDisks {
   }
 }
 
-/** `lastWrites` is by inode. A program is untrusted, so no link is followed. */
+/** `lastWrites` is by inode. A program is untrusted, so no link is followed, not even one that it makes before the repair. */
 function syncedFilesIn(folder: string, lastWrites: ReadonlyMap<string, number>): readonly SyncedFile[] {
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
-  return entries.flatMap(({ name, parentPath }) => {
-    const path = join(parentPath, name);
-    const inodeAt = (): string => orElse(() => String(statSync(path, { bigint: true }).ino), '');
+  return filesBelow(folder).flatMap((path) => {
+    const inodeAt = (): string =>
+      orElse(() => (realpathSync(path) === path ? String(statSync(path, { bigint: true }).ino) : ''), '');
     const inode = inodeAt();
     const lastWriteAt = lastWrites.get(inode);
     if (lastWriteAt === undefined) return [];
     const read = (): Buffer | undefined => (inodeAt() === inode ? readFileSync(path) : undefined);
-    return [{ name, lastWriteAt, read, write: (content: Buffer) => writeFileSync(path, content) }];
+    const write = (content: Buffer): void => writeFileSync(path, content);
+    return [{ name: basename(path), lastWriteAt, read, write }];
+  });
+}
+
+/** A recursive `readdirSync` would enter linked folders. */
+function filesBelow(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) return filesBelow(path);
+    return entry.isFile() ? [path] : [];
   });
 }

@@ -76,13 +76,16 @@ void undo_failed_syncs(Disk *disk) {
 }
 
 /* Writes half of the bytes in the caller's place. Returns their number, or 0 if the caller's position in the file would have to move. */
-static long write_half(const struct seccomp_notif *call, const char *link, unsigned flags, off_t at) {
+static long write_half(const struct seccomp_notif *call, const char *link, const struct stat *status, unsigned flags, off_t at) {
   static char bytes[SHORT_BYTES_MAX];
   if (call->data.nr != SYS_pwrite64 && !(call->data.nr == SYS_write && (flags & O_APPEND))) return 0;
   size_t length = call->data.args[2] / 2 < sizeof bytes ? call->data.args[2] / 2 : sizeof bytes;
-  int fd = read_memory(call->pid, call->data.args[1], bytes, length) ? open(link, O_WRONLY) : -1;
+  int fd = read_memory(call->pid, call->data.args[1], bytes, length) ? open(link, O_WRONLY | O_NONBLOCK | O_NOCTTY) : -1;
   if (fd < 0) return 0;
-  long written = pwrite(fd, bytes, length, at);
+  /* Another thread may have replaced the descriptor with one of a file that the program may only read. */
+  struct stat opened;
+  bool is_checked = fstat(fd, &opened) == 0 && opened.st_ino == status->st_ino && opened.st_dev == status->st_dev;
+  long written = is_checked ? pwrite(fd, bytes, length, at) : 0;
   close(fd);
   return written;
 }
@@ -98,13 +101,14 @@ static long fail_write(Disk *disk, int listener, const struct seccomp_notif *cal
   off_t position;
   unsigned flags;
   if (!is_write_call(call->data.nr) || !read_descriptor(call->pid, call->data.args[0], &position, &flags)) return 0;
+  if ((flags & O_ACCMODE) == O_RDONLY) return 0;
   if (disk->trouble == FAILS_WRITES) return -EIO;
   Range range = range_of(call);
   off_t at = flags & O_APPEND ? status->st_size : range.at == AT_POSITION ? position : range.at;
   if (at + range.length <= status->st_size) return 0;
   if (disk->failed_with != 0) return -ENOSPC;
   before_call(disk, listener, call);
-  long written = write_half(call, link, flags, at);
+  long written = write_half(call, link, status, flags, at);
   return written > 0 ? written : -ENOSPC;
 }
 

@@ -101,6 +101,15 @@ describe('a log on a failing disk', () => {
     assert.match(said, /corrupt/);
   });
 
+  it('keeps the end of its file, even if a schedule says otherwise', async () => {
+    const schedule = join(folder(), 'schedule.json');
+    const entry = { fault: 'corrupt', atMs: 1000, durationMs: 300, params: { how: 'truncate' } };
+    writeFileSync(schedule, JSON.stringify([entry]));
+    const { code, said } = await run('sim', 'JavaScript', 'none', '--schedule', schedule, '--seeds', '2');
+    assert.equal(code, 254, said);
+    assert.match(said, /cannot be told from a power loss/);
+  });
+
   it('is told what was not tested if it claims only to survive a power loss', async () => {
     const rules = ['--rules', '{"survivesDiskFaults": false}', '--seeds', '1', '--no-store'];
     const { stdout } = await runCommand(['sim', 'test/harness/faults/logs', '--seed', '1', ...rules]);

@@ -221,6 +221,11 @@ export const historyMessages = {
     en: () => 'every member is involved in another membership fault',
     es: () => 'todos los miembros participan en otro cambio de miembros',
   }),
+  'no-end-to-lose': entry({
+    en: () => 'with fewer than three nodes, a lost end of a file cannot be told from a power loss',
+    es: () =>
+      'con menos de tres nodos, perder el final de un archivo no se distingue de un corte de corriente',
+  }),
   'member-busy': entry<Texts<'node'>>({
     en: ({ node }) => `${node} is involved in another membership fault`,
     es: ({ node }) => `${node} participa en otro cambio de miembros`,

@@ -16,7 +16,7 @@ const countDefault = 3;
 const convergeSecondsMin = 2;
 /** Most libraries keep their state in memory, so none of these ends a process. */
 const faultsDefault: readonly FaultName[] = ['partition', 'slow', 'flaky', 'pause'];
-const endingKinds: readonly FaultKind[] = ['crashes', 'disks'];
+const endingKinds: readonly FaultKind[] = ['crashes', 'disks', 'bad-disks'];
 
 /** Other definitions say how to start a server, or how to connect to one. */
 export function isReplicas(exported: unknown): exported is ReplicasTest {

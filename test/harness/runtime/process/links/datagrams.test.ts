@@ -124,7 +124,7 @@ describe('links on a network with latencies', () => {
     client.post('no messages', '/peer');
     await eventually('all responses', () => client.answers().length === 3);
     assert.deepEqual(server.requests, ['{"messages":[1]}', '', 'no messages']);
-    assert(performance.now() - startedMs >= writeMs + otherMs, 'a full round trip');
+    assert(performance.now() - startedMs >= 2 * otherMs, 'a full round trip');
   });
 });
 
