@@ -65,8 +65,8 @@ describe('simulating a program', function () {
     );
     assert.equal(failure?.shrunk?.operations, 1);
     assert.deepEqual(failure.shrunk.lines?.[0], {
-      what: 'n0 crashed with RangeError',
-      calls: [{ file: 'crash.ts', line: 6, name: '' }],
+      what: '0.000 s  n0 crashed with RangeError',
+      calls: [{ file: 'crash.ts', line: 6, name: '<6>' }],
       before: [],
     });
     const read = (run: string | undefined, file: string): string =>
