@@ -225,10 +225,13 @@ export class ToyRuntime {
       case 'custom':
         throw new Error('this cluster has no custom faults');
       case 'disk':
-        throw new Error('this cluster has no disks');
+        if (action.trouble?.kind === 'corrupt')
+          assert(this.down.has(action.node), `${action.node} is corrupted, but it is up`);
+        return;
       case 'kill':
       case 'stop':
-        assert(!this.down.has(action.node), `${action.node} is stopped twice`);
+        // A machine whose process has ended can still lose power.
+        assert(!this.down.has(action.node) || 'damage' in action, `${action.node} is stopped twice`);
         this.down.add(action.node);
         this.paused.delete(action.node);
         return;

@@ -79,6 +79,7 @@ export const manifestFields = (model: System, nodes: number, processes: number):
   proto: constant('store.proto'),
   durable: boolean(),
   survivesPowerLoss: boolean(),
+  survivesDiskFaults: boolean(),
   survivesClockSkew: boolean(),
   deduplicates: boolean(),
   duplicates: boolean(),
