@@ -186,7 +186,10 @@ describe('an episode of races', () => {
         for (const { mode, nodes: alone, from, to } of loss.faults)
           assert(mode !== 'hold' && [alone, from, to].some((group) => String(group) === String(node)));
       }
-      assert.deepEqual(sizes.sort(), proxy === undefined ? [5, 5, 5] : [1, 1, 4, 4, 4]);
+      assert.deepEqual(
+        sizes.toSorted((a, b) => a - b),
+        proxy === undefined ? [5, 5, 5] : [1, 1, 4, 4, 4],
+      );
     });
 });
 
