@@ -80,7 +80,7 @@ code=$?
 "\${as_grader[@]}" cat results.json > "$root/results/results.json"
 cd "$root"
 if [ ! -s results/results.json ]; then
-  echo '{"score": 0, "output": "The autograder failed with exit code '$code', so this is not your grade. Please contact your instructor.", "stdout_visibility": "hidden"}' > results/results.json
+  echo '{"score": 0, "output": "The autograder failed with exit code '$code', so this is not your grade. Please contact your instructor.", "stdout_visibility": "hidden", "tests": [{"name": "not graded", "visibility": "after_published"}]}' > results/results.json
 fi
 `,
     ...(rubric && { 'rubric.yaml': yamlOf(rubric) }),

@@ -34,7 +34,22 @@ export function gradescopeResults(grade: SubmissionGrade, language: string): obj
     // The grader's output may reveal hidden tests.
     stdout_visibility: 'hidden',
     extra_data: { needsPerson },
-    tests: items.flatMap((item) => testsOf(item, grade, language)),
+    tests: [
+      ...(needsPerson ? [reviewEntry(language)] : []),
+      ...items.flatMap((item) => testsOf(item, grade, language)),
+    ],
+  };
+}
+
+/** Gradescope shows a student no total while an entry waits for the grades to be published. The teacher sees that entry at once. */
+function reviewEntry(language: string): object {
+  const { statuses, provisional } = gradeWords(language);
+  return {
+    name: statuses.withheld,
+    output: provisional,
+    output_format: 'text',
+    visibility: visibilities['after-published'],
+    tags: ['withheld'],
   };
 }
 

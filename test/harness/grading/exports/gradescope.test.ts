@@ -84,6 +84,16 @@ describe('results for Gradescope', () => {
     );
   });
 
+  it('hide the total from a student only while it leaves out an item', () => {
+    const visibilitiesWith = (status: 'withheld' | 'failed'): readonly string[] => {
+      const grade = submissionGrade('ana', [itemGrade('clocks', 0, { status })]);
+      const { tests } = gradescopeResults(grade, 'en') as { tests: { visibility: string }[] };
+      return tests.map(({ visibility }) => visibility);
+    };
+    assert.deepEqual(visibilitiesWith('withheld'), ['after_published', 'visible']);
+    assert.deepEqual(visibilitiesWith('failed'), ['visible']);
+  });
+
   it('come from the same rubric as local grading, with no run dropped', () => {
     for (const name of rubricNames) {
       const files = autograder({ rubric: loadRubric(name), language: 'en' });
