@@ -1,6 +1,7 @@
 /** Signs that a program which gives no indexes has dropped the start of a log. Its entries' indexes are then unknown. */
 import type { NodeId } from '../../base/ids.ts';
-import type { Sample } from './facts.ts';
+import type { Fact, Sample } from './facts.ts';
+import type { Finding } from './finding.ts';
 import type { Terms } from './terms.ts';
 
 export interface CompactionSigns {
@@ -22,14 +23,26 @@ interface Watched {
  * A compacted log never again holds all that is committed. So a sign is void if the log ends at a later commit index in the end.
  * A follower's commit index may lag, so it is also enough that its log starts where another does that has never shown a sign. A log
  * with a sign vouches for no other, since its commit index may lag by just as many entries as all have dropped.
+ *
+ * A snapshot need not shorten a log, as when an empty follower gets one. So it is also a sign if a log contradicts another only as
+ * long as it is taken for whole.
  */
-export function compactionSigns(samples: readonly Sample[]): CompactionSigns {
+export function compactionSigns(
+  samples: readonly Sample[],
+  findings: readonly Finding[] = [],
+): CompactionSigns {
   const nodes = new Map<NodeId, Watched>();
-  for (const { node, terms, commit } of samples) {
+  const rivals = Map.groupBy(findings.flatMap(rivalsIn), ([{ timeNs }]) => timeNs);
+  for (const { node, terms, commit, timeNs } of samples) {
     if (terms === undefined || commit === undefined) continue;
     const before = nodes.get(node);
     const highestCommit = Math.max(commit, before?.highestCommit ?? 0);
-    const isSign = terms.last < commit || (before !== undefined && mayHaveMoved(before.terms, terms));
+    const fitsLater = ([own, other]: Rivals): boolean =>
+      own.node === node && fitsAfterSnapshot(terms, other.log!.terms, highestCommit);
+    const isSign =
+      terms.last < commit ||
+      (before !== undefined && mayHaveMoved(before.terms, terms)) ||
+      rivals.get(timeNs)?.some(fitsLater) === true;
     nodes.set(node, { terms, commit, highestCommit, signAt: isSign ? highestCommit : before?.signAt });
   }
   const last = [...nodes.values()];
@@ -43,6 +56,26 @@ export function compactionSigns(samples: readonly Sample[]): CompactionSigns {
     endsShort: last.some(({ terms, commit }) => terms.last < commit),
     hasAny: last.some(isInDoubt),
   };
+}
+
+type Rivals = readonly [own: Fact, other: Fact];
+
+/** The facts of a finding about two nodes, in both orders. */
+function rivalsIn({ facts: [one, other] }: Finding): readonly Rivals[] {
+  if (one === undefined || other === undefined || one.node === other.node) return [];
+  return [
+    [one, other],
+    [other, one],
+  ];
+}
+
+/** Whether the logs agree if the first has dropped some of its committed entries. Terms never decrease along a log. */
+function fitsAfterSnapshot(terms: Terms, other: Terms, committed: number): boolean {
+  for (let dropped = 1; dropped <= Math.min(committed, other.last); dropped++) {
+    const isInOrder = other.at(dropped)! <= (terms.at(1) ?? Infinity);
+    if (isInOrder && terms.startingAt(dropped + 1).firstDifference(other) === undefined) return true;
+  }
+  return false;
 }
 
 /**

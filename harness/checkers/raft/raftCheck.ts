@@ -3,7 +3,7 @@
  * numbers its entries is known only at the end, so the samples are kept until then.
  */
 import type { NodeId } from '../../base/ids.ts';
-import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { withCoded } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { RaftReading, StateSource } from '../../contract/state.ts';
 import { ActionCheck } from './actionCheck.ts';
@@ -40,7 +40,7 @@ export interface RaftVerdict {
   readonly ifWhole: InternalFailure | undefined;
   /** A commit index decreased without a restart. Raft's formal specification allows that. */
   readonly commitWentBack: boolean;
-  /** Set if the program gives indexes, and `failure` is explained in others. */
+  /** Set if `failure` is explained in other indexes than the program's. */
   readonly renumbering: Numbering | undefined;
 }
 
@@ -105,14 +105,12 @@ export class RaftCheck {
     const { numbering, elections, logs, commitWentBack } = this.mildestOutcome(samples, isAtomic);
     const isAssumed = !this.isExact && samples.every(({ from }) => from === undefined);
     const ofLogs = logs.findings();
-    const signs = isAssumed ? compactionSigns(renumbered(samples, numbering)) : undefined;
+    const signs = isAssumed ? compactionSigns(renumbered(samples, numbering), ofLogs) : undefined;
     // Logs that agree under the assumption need less doubt than logs that would convict.
     const mayBeCompacted = (ofLogs.length > 0 ? signs?.hasAny : signs?.endsShort) === true;
-    const explained = (finding: Phrase): Phrase =>
-      isAssumed ? message('assuming-whole-logs', { finding, first: 1 - numbering.commitOffset }) : finding;
     const failures = [
-      ...elections.findings().map((finding) => failureOf(finding, finding.explanation)),
-      ...(mayBeCompacted ? [] : ofLogs.map((finding) => failureOf(finding, explained(finding.explanation)))),
+      ...elections.findings().map(failureOf),
+      ...(mayBeCompacted ? [] : ofLogs.map(failureOf)),
       ...this.actions.failures,
     ].sort((one, other) => one.timeNs - other.timeNs);
     const checked = new Set<string>([
@@ -127,9 +125,9 @@ export class RaftCheck {
       failures,
       invariants: [...invariantNames, ...actionInvariantNames].filter((name) => checked.has(name)),
       mayBeCompacted,
-      ifWhole: mayBeCompacted && ofLogs[0] ? failureOf(ofLogs[0], ofLogs[0].explanation) : undefined,
+      ifWhole: mayBeCompacted && ofLogs[0] ? failureOf(ofLogs[0]) : undefined,
       commitWentBack,
-      renumbering: !isAssumed && isRenumbered && ofLogs.length > 0 ? numbering : undefined,
+      renumbering: isRenumbered && ofLogs.length > 0 ? numbering : undefined,
     };
   }
 
@@ -164,7 +162,7 @@ export class RaftCheck {
   }
 }
 
-function failureOf({ kind, facts }: Finding, explanation: Phrase): InternalFailure {
+function failureOf({ kind, facts, explanation }: Finding): InternalFailure {
   const { node, timeNs } = facts.at(-1)!;
   return withCoded({ kind, node, timeNs, explanation });
 }

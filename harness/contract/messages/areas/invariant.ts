@@ -58,6 +58,7 @@ export const invariantMessages = {
     es: ({ node, committed, end }) =>
       `${node} ha confirmado la entrada ${committed}, pero su log termina en el índice ${end}`,
   }),
+  // Only in stored runs.
   'assuming-whole-logs': entry<Texts<'finding' | 'first'>>({
     en: ({ finding, first }) =>
       `${finding} (assuming that "log" starts at the first entry, and that "commit" counts from ${first}; after a snapshot, add "logFrom")`,

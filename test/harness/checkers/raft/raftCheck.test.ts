@@ -148,10 +148,7 @@ describe('the check of sampled Raft states', () => {
   for (const [kind, explanation, wrong, ...twins] of cases)
     it(`finds that ${explanation}, and nothing in its twins`, () => {
       const { failure } = verdictOf(wrong);
-      assert.deepEqual(
-        [failure?.kind, failure?.explanation.replace(/ \(assuming .*/, '')],
-        [kind, explanation],
-      );
+      assert.deepEqual([failure?.kind, failure?.explanation], [kind, explanation]);
       for (const [at, twin] of twins.entries()) assert.equal(verdictOf(twin).failure, null, `twin ${at}`);
     });
 
@@ -317,7 +314,7 @@ describe('the limits of what samples prove', () => {
       'then voted for n2',
     ],
 
-    'a truncation that leaves a term where it started': [truncates, 'at index 4 .assuming that "log" starts'],
+    'a truncation that leaves a term where it started': [truncates, 'at index 4$'],
     'a truncation that may be a snapshot': [shrinks],
     'the same, if the log says where it starts': [
       [leader(1, 1, after(1, 2, 1, 1, 1)), leader(1, 1, after(1, 2, 1, 1))],
@@ -325,7 +322,7 @@ describe('the limits of what samples prove', () => {
     ],
     'the same, if the log holds a later commit in the end': [
       [...shrinks, leader(1, 1, logOf(3, 1, 1, 1))],
-      'at index 3 .* counts from 1',
+      'at index 3$',
     ],
     "the same, if its commit index lags only in the end, and its log starts like a leader's that does not": [
       [
@@ -334,7 +331,7 @@ describe('the limits of what samples prove', () => {
         follower(1, 2, logOf(3, 1, 1, 2, 2)),
         leader(2, 2, logOf(4, 1, 1, 2, 2)),
       ],
-      'at index 3 .* counts from 1',
+      'at index 3$',
     ],
     'logs that are all compacted alike, by as many entries as the leader has yet to commit': [
       [

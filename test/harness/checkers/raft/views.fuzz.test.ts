@@ -1,4 +1,4 @@
-/** Views of a correct execution are not accused, with one known exception, and mistakes show through the same views. */
+/** Views of a correct execution are not accused, and mistakes show through the same views. */
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { describeDeeper } from '../../../depth.ts';
@@ -48,12 +48,11 @@ describeDeeper('a correct execution of Raft', (isDeep) => {
   });
 
   // Its state is also that of a wrong Raft whose empty follower appends entries without checking the one before them.
-  it('is still accused, under a stated assumption, if an empty follower gets a snapshot and gives no logFrom', () => {
+  it('is left in doubt if an empty follower gets a snapshot and gives no logFrom', () => {
     const untilFault = executionOf(65).slice(0, 125);
     const verdictWith = (style: Style) => verdictOf(untilFault, { style, isAtomic: true }, createPrng(1));
-    const { failure } = verdictWith(silentStyles['snapshots at one node, without logFrom']!);
-    assert.equal(failure?.kind, 'log-matching');
-    assert.match(failure.explanation, /assuming that "log" starts at the first entry/);
+    const { failure, ifWhole } = verdictWith(silentStyles['snapshots at one node, without logFrom']!);
+    assert.deepEqual([failure, ifWhole?.kind], [null, 'log-matching']);
     assert.equal(verdictWith(numberedStyles['snapshots']!).failure, null);
   });
 
