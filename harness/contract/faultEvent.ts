@@ -225,13 +225,14 @@ function absenceIn({ awayMs, servedMs, isUnasked, isShard }: JsonObject): Omit<A
   };
 }
 
-function diskWritesIn({ watched, synced, unfollowed, spared, readBack }: JsonObject): DiskWrites {
+function diskWritesIn({ watched, synced, unfollowed, spared, readBack, unseen }: JsonObject): DiskWrites {
   return {
     watched: numberIn(watched) ?? 0,
     synced: numberIn(synced) ?? 0,
     unfollowed: numberIn(unfollowed) ?? 0,
     spared: stringsIn(spared),
     readBack: stringsIn(readBack),
+    unseen: stringsIn(unseen),
   };
 }
 

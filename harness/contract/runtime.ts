@@ -85,6 +85,8 @@ export interface DiskWrites {
   readonly spared: readonly string[];
   /** The busiest spared files that kept unsynced writes, and have been read since. */
   readonly readBack: readonly string[];
+  /** The busiest spared files that may hold unsynced data, since they were mapped, or written directly and not synced. */
+  readonly unseen: readonly string[];
 }
 
 /** How long a node's processes have from SIGTERM to SIGKILL, in both runtimes. */

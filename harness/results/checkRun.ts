@@ -28,7 +28,6 @@ import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
 import { faultEventsIn, type FaultEvent } from '../contract/faultEvent.ts';
 import { doubtingPlan } from './disturbed.ts';
-import { diskAssumptions } from './evidence/disks.ts';
 import { withoutHiddenConvergence } from './hiddenReplicas.ts';
 import { failoverReport, takeoverAdvice } from './evidence/failover.ts';
 import { situationReports } from './situations.ts';
@@ -180,7 +179,6 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...warningsOfFaults(input, history, faults),
       ...sharedFolderWarnings(config, events),
       ...linkWarnings(input, events, plan.ledger),
-      ...diskAssumptions(events),
       ...takeoverAdvice(input, events),
     ]),
     repro: reproLine(config, input.model, input.observed, input.defaultFaults === undefined),

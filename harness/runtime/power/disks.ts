@@ -20,6 +20,16 @@ const obstacles: Readonly<Record<string, string>> = {
 /** How many files an event names. A store may have one for each key. */
 const namedMax = 5;
 
+/** The files that a database maps or writes directly, and whose unsynced part it rebuilds after a crash. */
+const rebuiltFiles: readonly RegExp[] = [
+  // SQLite's index of its log, and LMDB's table of readers.
+  /-shm$/,
+  /(?:\/lock\.mdb|-lock)$/,
+  /^\/dev\/shm\/PostgreSQL\.\d+$/,
+  // InnoDB replays its synced log over its pages.
+  /(?:\.ibd|\.dblwr|\/ib(?:data|tmp)\d+|\/undo_?\d+|\/tc\.log)$/,
+];
+
 export class Disks {
   /** Nodes that start from now on wait for the watcher before each read too, which makes them slower. */
   mayFailReads = false;
@@ -88,12 +98,16 @@ export class Disks {
     const [watched, synced, unfollowed, ...rest] = (await this.ask(`count ${disk}`)).split(' ');
     const spared = rest.map(sparedFileOf).sort((one, other) => other.writes - one.writes);
     const read = spared.filter(({ isRead }) => isRead);
+    const unseen = spared.filter(
+      ({ isUnseen, path }) => isUnseen && !rebuiltFiles.some((one) => one.test(path)),
+    );
     return {
       watched: Number(watched),
       synced: Number(synced),
       unfollowed: Number(unfollowed),
       spared: pathsOf(spared),
       readBack: pathsOf(read),
+      unseen: pathsOf(unseen),
     };
   }
 
@@ -151,7 +165,12 @@ function pathsOf(files: readonly { readonly path: string }[]): readonly string[]
   return [...new Set(files.map(({ path }) => path))].slice(0, namedMax);
 }
 
-function sparedFileOf(word: string): { writes: number; isRead: boolean; path: string } {
-  const [writes, isRead, hexPath] = word.split(':');
-  return { writes: Number(writes), isRead: isRead === '1', path: Buffer.from(hexPath!, 'hex').toString() };
+function sparedFileOf(word: string): { writes: number; isRead: boolean; isUnseen: boolean; path: string } {
+  const [writes, isRead, isUnseen, hexPath] = word.split(':');
+  return {
+    writes: Number(writes),
+    isRead: isRead === '1',
+    isUnseen: isUnseen === '1',
+    path: Buffer.from(hexPath!, 'hex').toString(),
+  };
 }

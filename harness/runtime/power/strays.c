@@ -97,7 +97,8 @@ static void spare(Disk *disk, const Stray *stray) {
   /* The link follows renames, but means nothing once the node's own mounts are gone. */
   bool is_current = readlink(link, path, sizeof path - 1) > 0 && stat(path, &status) == 0 && status.st_ino == stray->inode;
   Spared spared = {strdup(is_current ? path : stray->path), stray->writes, .watch = -1};
-  /* Databases leave mapped locks and directly written pages unsynced, and read them again, without relying on them. */
+  /* Neither a store nor a load through a mapping makes a call. Databases read direct pages again without relying on them. */
+  spared.is_unseen = stray->reach == MAPPED || (stray->reach == DIRECT && stray->synced < stray->writes);
   if (stray->synced < stray->writes && (stray->reach == OUTSIDE || stray->reach == CACHE)) {
     if (reads < 0) reads = inotify_init1(IN_NONBLOCK);
     spared.watch = inotify_add_watch(reads, link, IN_ACCESS | IN_ONESHOT);

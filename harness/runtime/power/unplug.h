@@ -118,6 +118,8 @@ typedef struct {
   /* Its inotify watch, if it kept unsynced writes; otherwise -1. */
   int watch;
   bool is_read;
+  /* It may keep unsynced writes, and no watch tells whether the program relies on them. */
+  bool is_unseen;
 } Spared;
 
 /* The disk of one node. */

@@ -114,7 +114,7 @@ static void answer_count(const Disk *disk) {
   notice_reads();
   printf("%ld %ld %ld", disk->watched, disk->synced, disk->unfollowed);
   for (const Spared *file = disk->spared; file < disk->spared + disk->spared_count; file++) {
-    printf(" %ld:%d:", file->writes, file->is_read);
+    printf(" %ld:%d:%d:", file->writes, file->is_read, file->is_unseen);
     for (const char *at = file->path; *at != 0; at++) printf("%02x", (unsigned char)*at);
   }
   printf("\n");

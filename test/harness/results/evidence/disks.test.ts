@@ -4,7 +4,7 @@ import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
 import { localized } from '../../../../harness/contract/messages/index.ts';
 import type { DiskWrites } from '../../../../harness/contract/runtime.ts';
 import { faultReports } from '../../../../harness/faults/faultReports.ts';
-import { diskAssumptions, diskGap } from '../../../../harness/results/evidence/disks.ts';
+import { diskGap } from '../../../../harness/results/evidence/disks.ts';
 import { english } from '../../../english.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
 import { event, fault, heal, read, resultsOf, write } from './runs.ts';
@@ -25,10 +25,10 @@ const unsynced = (files: string): string =>
   `power loss could not reach ${files}: the program wrote there, and synced nothing that Ordeal could follow. ${advice}`;
 const readBack = (files: string): string =>
   `power loss could not reach ${files}: unsynced writes survived there, and were read afterwards. ${advice}`;
-const assumed = (files: string): string =>
-  `power loss could not reach ${files}; a pass assumes that the program keeps no data there`;
+const unseen = (files: string): string =>
+  `power loss could not reach ${files}: the program maps that, or writes it directly without a sync, so it may hold unsynced data. ${advice}`;
 
-const rows: Readonly<Record<string, { counts: readonly Count[]; gap?: string; assumption?: string }>> = {
+const rows: Readonly<Record<string, { counts: readonly Count[]; gap?: string }>> = {
   'a history without counts': { counts: [] },
   'a program that writes no file': { counts: [{}] },
   'a store that syncs': { counts: [{ watched: 9, synced: 9 }] },
@@ -57,25 +57,26 @@ const rows: Readonly<Record<string, { counts: readonly Count[]; gap?: string; as
     ],
     gap: readBack('db'),
   },
-  'a store with a log elsewhere': { counts: [{ synced: 1, spared: ['log'] }], assumption: assumed('log') },
+  'a store with a log elsewhere': { counts: [{ synced: 1, spared: ['log'] }] },
   'a store that first syncs in its second life': {
     counts: [{ spared: ['log'] }, { synced: 1, spared: ['log'] }],
-    assumption: assumed('log'),
   },
   'a database behind an application that logs': {
     counts: [{ synced: 9 }, { node: 'n2', spared: ['log'] }],
-    assumption: assumed('log'),
+  },
+  'a mapped store with a synced log': {
+    counts: [{ synced: 9, spared: ['db', 'log'], unseen: ['db'] }],
+    gap: unseen('db'),
   },
   'three files': { counts: [{ spared: ['a', 'b'] }, { spared: ['b', 'c'] }], gap: unsynced('a, b and c') },
   'four files': { counts: [{ spared: ['a', 'b', 'c', 'd'] }], gap: unsynced('a, b, c and other files') },
 };
 
 describe('the evidence that power loss reached the data', () => {
-  for (const [title, { counts, gap, assumption }] of Object.entries(rows))
+  for (const [title, { counts, gap }] of Object.entries(rows))
     it(`${gap === undefined ? 'suffices' : 'is missing'} for ${title}`, () => {
       const events = faultEventsIn(historyOf(counts));
       assert.equal(diskGap(events)?.text, gap);
-      assert.deepEqual(english(diskAssumptions(events)), assumption === undefined ? [] : [assumption]);
     });
 
   it('lists every file in its gap, which does not blame the program', () => {

@@ -166,7 +166,7 @@ describe('the disks of real programs', () => {
     await losePower();
     const store = realpathSync(join(root, 'store'));
     const spared = [store, realpathSync(join(root, 'a log'))];
-    const counts = { watched: 3, synced: 2, unfollowed: 3, spared };
+    const counts = { watched: 3, synced: 2, unfollowed: 3, spared, unseen: [] };
     assert.deepEqual(await disks.writes(disk), { ...counts, readBack: [] });
     shell('cat ../store ../pid ../__pycache__/c; printf b >>"../a log"; printf 2 >pid; sync pid');
     assert.deepEqual(await disks.writes(disk), { ...counts, readBack: [store] });
@@ -255,6 +255,14 @@ os.fsync(f)`);
     const { spared, readBack } = await disks.writes(disk);
     assert.deepEqual(readBack, [realpathSync(join(root, 'lazy'))]);
     assert.deepEqual(spared, readBack);
+  });
+
+  it('names a mapped file even after its sync, unless a database rebuilds it', async () => {
+    python(`import mmap
+for name in "db", "db-shm":
+    f = os.open(name, os.O_RDWR | os.O_CREAT); os.ftruncate(f, 4096); mmap.mmap(f, 4096); os.fsync(f)`);
+    await losePower();
+    assert.deepEqual((await disks.writes(disk)).unseen, [realpathSync(join(folderOf(), 'db'))]);
   });
 
   it("does not take a JVM's performance counters for data", async () => {
