@@ -113,6 +113,8 @@ export interface ApiProfile {
   readonly isTranslated?: boolean;
   /** Set if the client is an adapter that `init` wrote. */
   readonly replyPatterns?: ReplyPatterns;
+  /** The client is a user's code, which asks only the node that it is given. */
+  readonly asksGivenNode?: boolean;
   /** Written values are sent as JSON strings. */
   readonly hasStringValues?: boolean;
   /** Clients send updates only to the first node. */

@@ -27,6 +27,8 @@ export interface Connector<Connection, Node extends NodeAddress = NodeAddress> {
   status?(connection: Connection, node: Node): Awaitable<Status>;
   /** A node's state, as any JSON object. It is sampled a few times a second, and shown in the report. */
   state?(connection: Connection, node: Node): Awaitable<object>;
+  /** Set it if a connection may ask other nodes than its own, as a cluster's driver does. Data may then get across a partition. */
+  readonly routesRequests?: boolean;
 }
 
 export interface ClientDefinition<

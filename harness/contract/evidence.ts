@@ -92,6 +92,8 @@ export interface RunObservations {
   readonly writesLackContext?: true;
   /** Set if no response gave a client a context, so that a request held nothing but its own arguments. */
   readonly lacksContexts?: true;
+  /** Set if the client is a user's code, which asks only the node that it is given. */
+  readonly asksGivenNode?: true;
   /** The longest time from the first link of a partition being opened to its `stop-partition` event. */
   readonly healingLagNs?: number;
   /** The replies that the adapter knew, against which those that it did not know are compared. */
@@ -106,12 +108,14 @@ export interface Bypass {
   readonly to: NodeId;
 }
 
-/** Whether nodes could escape the network faults. Both are absent where the links are the only way between nodes. */
+/** Whether nodes could escape the network faults. All are absent where the links are the only way between nodes. */
 export interface BypassObservations {
   /** The first that was seen. */
   readonly bypass?: Bypass;
   /** Set if none was seen, but one could have been missed. */
   readonly mayBypassLinks?: true;
+  /** Set if none was seen, but several nodes listen for datagrams, which no link carries. */
+  readonly usesDatagrams?: true;
 }
 
 /** The observations that a history does not hold. They are no part of a trace's hash. */

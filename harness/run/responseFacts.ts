@@ -43,13 +43,14 @@ export class ResponseFacts {
 
   get observed(): Partial<RunObservations> {
     const { lastResponses, rejectedKinds, writesLackContext, lacksContexts } = this;
-    const { replyPatterns } = this.run.profile;
+    const { replyPatterns, asksGivenNode } = this.run.profile;
     return {
       lastResponses,
       ...(replyPatterns && { replyPatterns }),
       ...(rejectedKinds.size > 0 && { rejectedKinds: [...rejectedKinds] }),
       ...(writesLackContext && { writesLackContext }),
       ...(lacksContexts && { lacksContexts }),
+      ...(asksGivenNode === true && { asksGivenNode }),
     };
   }
 }

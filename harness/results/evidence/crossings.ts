@@ -1,22 +1,28 @@
 /**
  * The evidence that partitions separated the nodes. A value has *crossed* a cut if clients first gave it to one side, and a node
  * that this side could not reach returned it before the healing. It went some way that no fault touches, such as a shared file.
- * An increment has crossed if a counter's value there is more than all the other increments add up to.
+ * An increment has crossed if a counter's value there is more than all the other increments add up to, and a sale if the stock is less
+ * than the other sales leave. Locks and balances do not show where they come from. But no safe system lets both sides take one lock, or
+ * commit transfers on one account, unless they hear of each other.
  *
  * Whatever a client may have carried is left out. A request takes its own values to every node that it may have tried. If nodes give
  * out session tokens or causal contexts, it may also hold anything that its client's earlier responses held.
  */
-import type { Json } from '../../base/json.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
 import { pauseMinMs } from '../../client/nodeChoice.ts';
 import { nsPerMs } from '../../contract/event.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import { message, messagesIn, phraseOf, withCoded } from '../../contract/messages/index.ts';
 import type { Results, Sighting } from '../../contract/results.ts';
 import { faultsOf } from '../../faults/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { failOutcome, noEvent } from '../../history/columns/operations.ts';
+import { bank } from '../../specs/bank.ts';
 import { counter } from '../../specs/counter.ts';
+import { inventory, lotOf, unitsRead } from '../../specs/inventory.ts';
 import { append, kv } from '../../specs/kv.ts';
+import { lock } from '../../specs/lock.ts';
 import { log } from '../../specs/log.ts';
 import { pageOf } from '../../specs/offsets.ts';
 import { queue } from '../../specs/queue.ts';
@@ -24,6 +30,7 @@ import { casRegister, register } from '../../specs/register.ts';
 import { set } from '../../specs/set.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { listAppend, rwRegister } from '../../specs/txn.ts';
+import { implies } from '../../verdict/levels.ts';
 import { accessesIn, type Access } from './accesses.ts';
 import { cutPeriods, type Period } from './cuts.ts';
 import { injectedFaults } from './faults.ts';
@@ -50,6 +57,24 @@ const copyingSpecs: readonly SequentialSpec[] = [
   rwRegister,
 ];
 
+/** The data types whose updates conflict, each with the level that then needs both sides to agree. */
+const exclusiveLevels = new Map<SequentialSpec, Guarantee>([
+  [lock, 'mutual-exclusion'],
+  [bank, 'snapshot-isolation'],
+]);
+
+const crossingCodes = ['value-crossed', 'sum-crossed', 'stock-crossed', 'both-sides-updated'] as const;
+
+/** How a crossing shows in the run. Undefined if it cannot. */
+function codeOf({ spec, plan }: RunScene): (typeof crossingCodes)[number] | undefined {
+  if (spec === undefined) return undefined;
+  if (copyingSpecs.includes(spec)) return 'value-crossed';
+  if (spec === counter) return 'sum-crossed';
+  if (spec === inventory) return 'stock-crossed';
+  const needed = exclusiveLevels.get(spec);
+  return needed && plan.levels.some((level) => implies(level, needed)) ? 'both-sides-updated' : undefined;
+}
+
 /** Unlike unused links, a crossing leaves a gap even if the partition was a default: the other seeds of a campaign may not show it. */
 export function separationSightings(scene: RunScene): readonly Sighting[] {
   const isExplained = scene.sightingsOf('links-used').some(({ seen }) => seen === 0);
@@ -60,35 +85,38 @@ export function separationSightings(scene: RunScene): readonly Sighting[] {
     cutPeriods(scene.history, description.roster.all, observed?.healingLagNs),
   );
   if (crossing === undefined) return seenUnless(undefined);
-  const code = scene.spec === counter ? 'sum-crossed' : 'value-crossed';
-  const text = message(code, { ...crossing, value: JSON.stringify(crossing.value) });
+  const finding = message(codeOf(scene)!, { ...crossing, value: JSON.stringify(crossing.value) });
+  const text = hasOwnClient(scene) ? message('unless-client-routes', { finding }) : finding;
   return seenUnless(withCoded({ code: 'no-fault', text, faults: ['partition'] }));
 }
 
 /** Such a run also discredits the partitions of the runs beside it, so a pass of many cannot do without it. */
 export function hasCrossing({ gaps }: Pick<Results, 'gaps'>): boolean {
   const said = gaps.flatMap((gap) => messagesIn(phraseOf(gap, gap.text)));
-  return said.some(({ code }) => code === 'value-crossed' || code === 'sum-crossed');
+  return said.some(({ code }) => crossingCodes.some((one) => one === code));
 }
 
 /** Whether something that the history does not show may rightly take values from one side to the other. */
-function hasOtherCarriers({ run: { config, description, workload }, events }: RunScene): boolean {
-  // A user's code may ask any node, whichever the history names. A test file may also use a database beside its nodes.
-  const hasOwnClient =
-    config.system !== undefined ||
-    config.submission?.manifest.client !== undefined ||
-    workload?.isTestFunction === true;
+function hasOtherCarriers(scene: RunScene): boolean {
+  const { config, observed, workload } = scene.run;
+  const mayAskAnyNode =
+    workload?.isTestFunction === true || (hasOwnClient(scene) && observed?.asksGivenNode !== true);
   // No partition cuts the links of a node that is not a member at its start.
-  const changesMembers = faultsOf('members').some((fault) => injectedFaults(events).has(fault));
+  const changesMembers = faultsOf('members').some((fault) => injectedFaults(scene.events).has(fault));
   const hasServices = config.maelstrom !== undefined;
-  return hasOwnClient || changesMembers || hasServices || description.roster.fronts.length > 0;
+  return mayAskAnyNode || changesMembers || hasServices;
+}
+
+function hasOwnClient({ run: { config } }: RunScene): boolean {
+  return config.system !== undefined || config.submission?.manifest.client !== undefined;
 }
 
 /** O(nodes² · events + nodes · the size of the values). */
 export function crossingIn(scene: RunScene, periods: readonly Period[]): Crossing | undefined {
-  const { spec, run } = scene;
-  if (spec === undefined || (spec !== counter && !copyingSpecs.includes(spec))) return undefined;
-  const hasContexts = run.observed?.lacksContexts !== true;
+  const { run } = scene;
+  if (codeOf(scene) === undefined) return undefined;
+  // A user's code may keep a context of its own.
+  const hasContexts = run.observed?.lacksContexts !== true || hasOwnClient(scene);
   let steps: readonly (Step | undefined)[] | undefined;
   for (const period of periods) {
     const { all } = run.description.roster;
@@ -113,8 +141,10 @@ interface Step {
   readonly process: number;
   readonly nodes: readonly string[];
   readonly items: Item[];
-  /** For a read of a counter: by how much its value falls short of all increments so far. */
+  /** For a read of a counter or a stock: how much of all increments or sales so far it does not show. */
   sum?: Pick<Item, 'key' | 'value'> & { readonly lacking: number };
+  /** For a response that grants a lock or commits a transfer: the items of its request. */
+  granted?: readonly Item[];
 }
 
 /** The first value that left `side`, from which no link leads to the other nodes. */
@@ -131,10 +161,12 @@ function crossingFrom(
     informedAt.set(one, Math.max(informed(one), index));
   /** The new values that only the side was given, each with the node that got it first. */
   const confined = new Map<Item, string>();
+  /** By lock or account: the latest of those that the side has granted. */
+  const taken = new Map<string, Item>();
   for (let index = first; index < end; index++) {
     const step = steps[index];
     if (step === undefined) continue;
-    const { isRequest, process, nodes, items, sum } = step;
+    const { isRequest, process, nodes, items, sum, granted = [] } = step;
     const outside = nodes.filter((node) => !side.includes(node));
     if (isRequest) {
       for (const node of outside.flatMap(reachOf)) inform(node, informed(process));
@@ -146,8 +178,13 @@ function crossingFrom(
     }
     const [to] = outside;
     if (hasContexts) inform(process, to === undefined ? index : informed(to));
-    if (to === undefined) continue;
-    const item = items.find((one) => confined.has(one) && informed(to) < one.firstIndex);
+    if (to === undefined) {
+      for (const item of granted) if (confined.has(item)) taken.set(item.key, item);
+      continue;
+    }
+    // A request from before the cut may have been decided before it.
+    const rivals = granted.flatMap(({ key, firstIndex }) => (firstIndex >= first && taken.get(key)) || []);
+    const item = [...items, ...rivals].find((one) => confined.has(one) && informed(to) < one.firstIndex);
     if (item !== undefined) return { key: item.key, value: item.value, from: confined.get(item)!, to };
     if (sum === undefined) continue;
     const unheard = [...confined.keys()].filter(
@@ -172,8 +209,10 @@ function stepsOf(scene: RunScene, periods: readonly Period[]): readonly (Step | 
     const step = (steps[index] ??= { isRequest, process: process[row]!, nodes, items: [] });
     for (const item of items) step.items.push(item);
   };
-  if (spec === counter) {
-    addSums(history, steps, (index, row, items) => isInPeriod[index] === 1 && add(index, row, items));
+  if (!copyingSpecs.includes(spec!)) {
+    const addInPeriod: Add = (index, row, items) => isInPeriod[index] === 1 && add(index, row, items);
+    if (exclusiveLevels.has(spec!)) addGrants(scene, steps, addInPeriod);
+    else addSums(history, spec === counter ? incrementsIn(history) : salesIn(scene), steps, addInPeriod);
     return steps;
   }
   const known = new Map<string, Map<Json, Item>>();
@@ -196,27 +235,82 @@ function stepsOf(scene: RunScene, periods: readonly Period[]): readonly (Step | 
   return steps;
 }
 
-/** Each increment is an item of its own. Decrements are left out, since a node need not have heard of any. */
+type Add = (index: number, row: number, items: readonly Item[]) => unknown;
+
+/** The lock of each acquisition is an item of its own, and so is each account of a transfer. */
+function addGrants({ history, spec }: RunScene, steps: readonly (Step | undefined)[], add: Add): void {
+  const { start, completion } = history.operations;
+  for (const { row, key, f, outcome, argument, result } of accessesIn(history, spec)) {
+    const { from, to } = fieldsOf(argument);
+    const keys = f === 'acquire' ? [key] : f === 'transfer' && from !== to ? [from, to].map(String) : [];
+    const items = keys.map((name) => ({ key: name, value: argument, firstIndex: start[row]! }));
+    add(start[row]!, row, items);
+    add(completion[row]!, row, []);
+    const response = steps[completion[row]!];
+    if (response !== undefined && outcome === 'ok' && result !== false) response.granted = items;
+  }
+}
+
+/** An operation on a counter or a stock. */
+interface Summand extends Pick<Access, 'row' | 'key'> {
+  /** What an update adds to the sum. */
+  readonly amount: number;
+  /** What a read returned, and the sum that this shows. */
+  readonly read?: { readonly value: Json; readonly sum: number } | undefined;
+}
+
+function incrementsIn(history: History): Iterable<Summand> {
+  return Iterator.from(accessesIn(history, counter)).map(({ row, key, role, outcome, argument, result }) => ({
+    row,
+    key,
+    amount: Number(argument),
+    read: role === 'read' && outcome === 'ok' ? { value: result, sum: Number(result) } : undefined,
+  }));
+}
+
+/**
+ * A stock shows the units sold only if its product was stocked once, and 0 may mean that the node has not heard of that. A sale may be
+ * a read and a write, so one that moves between nodes may carry the stock along.
+ */
+function salesIn(scene: RunScene): Iterable<Summand> {
+  const { history } = scene;
+  const accesses = [...accessesIn(history, inventory)];
+  const unitsIn = (value: Json): number => lotOf(value)?.units ?? NaN;
+  const stocked = new Map<string, number>();
+  for (const { row, key, f, argument } of accesses) {
+    if (history.operations.outcome[row] === failOutcome) continue;
+    const hasMoved = f === 'sell' && new Set(triedNodes(scene, row)).size > 1;
+    if (hasMoved || f === 'restock') stocked.set(key, hasMoved || stocked.has(key) ? NaN : unitsIn(argument));
+  }
+  return accesses.map(({ row, key, f, outcome, argument, result }) => {
+    const left = f === 'read' && outcome === 'ok' ? (unitsRead(result) ?? 0) : 0;
+    const read = left > 0 ? { value: left, sum: (stocked.get(key) ?? NaN) - left } : undefined;
+    return { row, key, amount: f === 'sell' ? unitsIn(argument) : 0, read };
+  });
+}
+
+/** Each positive amount is an item of its own. Decrements are left out, since a node need not have heard of any. */
 function addSums(
   history: History,
+  summands: Iterable<Summand>,
   steps: readonly (Step | undefined)[],
-  add: (index: number, row: number, items: readonly Item[]) => unknown,
+  add: Add,
 ): void {
   const { start, completion, outcome } = history.operations;
-  const atEvent = new Map<number, Access>();
-  for (const access of accessesIn(history, counter))
-    atEvent.set(start[access.row]!, access).set(completion[access.row]!, access);
+  const atEvent = new Map<number, Summand>();
+  for (const summand of summands)
+    atEvent.set(start[summand.row]!, summand).set(completion[summand.row]!, summand);
   const totals = new Map<string, number>();
   for (let index = 0; index < history.length; index++) {
     if (!atEvent.has(index)) continue;
-    const { row, key, role, outcome: ended, argument, result } = atEvent.get(index)!;
+    const { row, key, amount, read } = atEvent.get(index)!;
     const total = totals.get(key) ?? 0;
-    const isIncrement = index === start[row] && Number(argument) > 0 && outcome[row] !== failOutcome;
-    if (isIncrement) totals.set(key, total + Number(argument));
-    add(index, row, isIncrement ? [{ key, value: argument, firstIndex: index }] : []);
+    const isIncrement = index === start[row] && amount > 0 && outcome[row] !== failOutcome;
+    if (isIncrement) totals.set(key, total + amount);
+    add(index, row, isIncrement ? [{ key, value: amount, firstIndex: index }] : []);
     const step = steps[index];
-    if (step?.isRequest === false && role === 'read' && ended === 'ok')
-      step.sum = { key, value: result, lacking: total - Number(result) };
+    if (step?.isRequest === false && read !== undefined)
+      step.sum = { key, value: read.value, lacking: total - read.sum };
   }
 }
 

@@ -18,6 +18,7 @@ import { implies } from '../../verdict/levels.ts';
 import { withAdvice } from './advice.ts';
 import { injectedFaults, witnessesOfFault } from './faults.ts';
 import { unmet } from './ledger.ts';
+import { whyAvoided } from './links.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
 import { doubtingAddresses } from './proxiedPorts.ts';
 import { expectedRejections } from './rejections.ts';
@@ -63,16 +64,15 @@ export function requiringEvidence(
 /** The checker, without the accusations that the scene explains. A node that gets around a cut may rightly find a majority. */
 function withExcuses(checker: Checker, { rejected, run }: Scene): Checker {
   if (checker === stats) return statsExcusing(rejected);
-  const bypass = run?.observed?.bypass;
-  if (!isExpectations(checker) || bypass === undefined) return checker;
-  return doubtingRefusals(message('links-avoided', { faults: 'partition', ...bypass }));
+  const avoided = whyAvoided(run?.observed, 'partition');
+  return isExpectations(checker) && avoided !== undefined ? doubtingRefusals(avoided) : checker;
 }
 
 /** Any assertion of a test function may rest on a partition. */
 function doubtedAfterBypass(checkers: readonly Checker[], { run, events }: Scene): readonly Checker[] {
-  const bypass = run?.observed?.bypass;
-  if (bypass === undefined || !injectedFaults(events).has('partition')) return checkers;
-  const doubt = unknownVerdict(message('links-avoided', { faults: 'partition', ...bypass }));
+  const avoided = whyAvoided(run?.observed, 'partition');
+  if (avoided === undefined || !injectedFaults(events).has('partition')) return checkers;
+  const doubt = unknownVerdict(avoided);
   return checkers.map((checker) => ({ ...checker, check: () => doubt }));
 }
 

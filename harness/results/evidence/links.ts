@@ -1,7 +1,7 @@
 /**
  * The evidence that network faults could reach what the nodes tell each other. One cut may meet no message, and some nodes
  * have nothing to exchange. But if nodes share data and no link ever carried anything, the data went another way. So may any
- * data, if a node was seen to connect to another around their link.
+ * data, if a node was seen to connect to another around their link, or if that could have been missed and no fault met a message.
  */
 import { nodeOf } from '../../checkers/objects/rows.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -37,15 +37,37 @@ export function linkSightings(scene: RunScene): readonly Sighting[] {
 }
 
 function whyUnreached(scene: RunScene, observed: Observed, faults: string): Phrase | undefined {
-  const { bypass, linkMessages, hasListedLinks = false } = observed;
-  if (bypass !== undefined) return message('links-avoided', { faults, ...bypass });
-  if (linkMessages > 0 || !sharesData(scene, hasListedLinks)) return undefined;
-  return hasListedLinks ? message('no-packet-dropped') : message('links-bypassed', { faults });
+  const { linkMessages, hasListedLinks = false } = observed;
+  const avoided = whyAvoided(observed, faults);
+  if (avoided !== undefined) return avoided;
+  const unproven = whyUnproven(scene.run, scene.events, faults);
+  if ((linkMessages > 0 && unproven === undefined) || !sharesData(scene, hasListedLinks)) return undefined;
+  return unproven ?? (hasListedLinks ? message('no-packet-dropped') : message('links-bypassed', { faults }));
 }
 
-/** Whether a cut may have separated nothing: no link carried a message, or a node connected around one. */
+/** Set if the nodes were seen to have a way around their links. */
+export function whyAvoided(observed: RunFacts['observed'], faults: string): Phrase | undefined {
+  if (observed?.bypass !== undefined) return message('links-avoided', { faults, ...observed.bypass });
+  return observed?.usesDatagrams && message('links-lack-datagrams', { faults });
+}
+
+/** Set if the links were used, but never during a fault, and another way could have been missed. */
+function whyUnproven(run: RunFacts, events: readonly FaultEvent[], faults: string): Phrase | undefined {
+  const { mayBypassLinks = false, linkMessages = 0 } = run.observed ?? {};
+  const isUnproven = mayBypassLinks && linkMessages > 0 && metNoMessage(run, events);
+  return isUnproven ? message('links-unproven', { faults }) : undefined;
+}
+
+function metNoMessage({ linkCounts }: RunFacts, events: readonly FaultEvent[]): boolean {
+  if (linkCounts === undefined || faultsNeeding('links-used', events).length === 0) return false;
+  // The kernel refuses connections for a link, which therefore cannot count them.
+  if (events.some((event) => event.kind === 'start' && refusesConnections(event))) return false;
+  return Object.entries(linkCounts).every(([name, count]) => name === 'messages-passed' || count === 0);
+}
+
+/** Whether a cut may have separated nothing: no link carried a message, or the nodes had a way around them. */
 export function bypassesLinks(observed: RunFacts['observed']): boolean {
-  return observed?.linkMessages === 0 || observed?.bypass !== undefined;
+  return observed?.linkMessages === 0 || observed?.bypass !== undefined || observed?.usesDatagrams === true;
 }
 
 /** The default faults that cannot apply: the nodes have no links, or do not use them. */
@@ -67,9 +89,9 @@ export function linkWarnings(
   ledger: Ledger,
 ): readonly Phrase[] {
   const leftOut = leftOutFaults(run, ledger);
-  const { bypass, mayBypassLinks } = run.observed ?? {};
   if (leftOut.length > 0) {
-    if (bypass !== undefined) return [message('links-avoided', { faults: leftOut.join(', '), ...bypass })];
+    const why = whyAvoided(run.observed, leftOut.join(', ')) ?? whyUnproven(run, events, leftOut.join(', '));
+    if (why !== undefined) return [why];
     const injected = injectedFaults(events);
     const code = leftOut.some((fault) => injected.has(fault)) ? 'faults-not-counted' : 'faults-left-out';
     const warning = message(code, { faults: leftOut.join(', ') });
@@ -78,17 +100,10 @@ export function linkWarnings(
   }
   if (run.linkCounts === undefined) return [];
   const faults = faultsNeeding('links-used', events).filter((fault) => tookEffect(fault, ledger));
-  const isAffected = Object.entries(run.linkCounts).some(
-    ([name, count]) => name !== 'messages-passed' && count > 0,
-  );
-  // The kernel refuses connections for a link, which therefore cannot count them.
-  const mayHaveRefused = events.some((event) => event.kind === 'start' && refusesConnections(event));
   if (faults.length === 0) return [];
   const named = { faults: faults.join(', ') };
-  return [
-    ...(isAffected || mayHaveRefused ? [] : [message('links-unaffected', named)]),
-    ...(mayBypassLinks === true ? [message('only-given-addresses', named)] : []),
-  ];
+  if (metNoMessage(run, events)) return [message('links-unaffected', named)];
+  return run.observed?.mayBypassLinks === true ? [message('only-given-addresses', named)] : [];
 }
 
 /** What goes through a shared folder need not be a value, so the history may not show it. */

@@ -69,6 +69,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     baseModel: model,
     ...(urls && { runsAt: urls.map((url) => new URL(url).host) }),
     assumptions,
+    profile: (options) => ({ ...base.profile(options), asksGivenNode: test.routesRequests !== true }),
     state: test.state && stateFunction(test.protocol === 'raft'),
     workloadFor: (requested, builtIn) =>
       withCheckers(

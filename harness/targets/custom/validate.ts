@@ -40,6 +40,7 @@ const client = {
   isOpen: 'function',
   setup: 'function',
   status: 'function',
+  routesRequests: 'boolean',
   operations: 'object!',
   timeoutMs: 'number',
   readySeconds: 'number',

@@ -26,7 +26,8 @@ export async function loadAdapter(file: string): Promise<Adapter<unknown>> {
 }
 
 export function adapterProblems(exported: unknown): readonly Phrase[] {
-  const { operations, ...rest } = (isRecord(exported) ? exported : {}) as Record<string, unknown>;
+  const fields = (isRecord(exported) ? exported : {}) as Record<string, unknown>;
+  const { operations, routesRequests: _, ...rest } = fields;
   if (operations === undefined && Object.keys(rest).length === 0) return [message('adapter-export')];
   return [
     ...functionProblems('', rest, [...hooks, 'operations']),

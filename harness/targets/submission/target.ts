@@ -69,7 +69,8 @@ export function submissionTarget(
   const profile = (options: OptionValues): ApiProfile => {
     const declared = profileOf(manifest, baseModel, options);
     if (adapter === undefined) return declared;
-    return { ...adapterProfile(adapter, declared), ...(replyPatterns && { replyPatterns }) };
+    const asksGivenNode = adapter.routesRequests !== true;
+    return { ...adapterProfile(adapter, declared), asksGivenNode, ...(replyPatterns && { replyPatterns }) };
   };
   return {
     model,

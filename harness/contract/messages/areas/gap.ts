@@ -50,6 +50,12 @@ export const gapMessages = {
     en: () => 'the program wrote there, and synced nothing that Ordeal could follow',
     es: () => 'el programa escribió allí, y no sincronizó nada que Ordeal pudiera seguir',
   }),
+  'writes-unseen': entry({
+    en: () => 'the program maps that, or writes it directly without a sync, so it may hold unsynced data',
+    es: () =>
+      'el programa lo proyecta en memoria, o lo escribe directamente sin sincronizar, así que puede contener datos sin sincronizar',
+  }),
+  // Only in stored runs.
   'files-spared': entry<Texts<'files'>>({
     en: ({ files }) =>
       `power loss could not reach ${files}; a pass assumes that the program keeps no data there`,
@@ -306,6 +312,18 @@ export const gapMessages = {
     es: ({ faults }) =>
       `los fallos de red (${faults}) no probaron nada: los clientes usaron los mismos datos en varios nodos, pero ningún enlace llevó un mensaje. Conecta los nodos mediante las direcciones que Ordeal les da, o elige otros fallos`,
   }),
+  'links-lack-datagrams': entry<Texts<'faults'>>({
+    en: ({ faults }) =>
+      `the network faults (${faults}) do not count: several nodes listen for UDP, which they do not reach. Run with --network netns`,
+    es: ({ faults }) =>
+      `los fallos de red (${faults}) no cuentan: varios nodos escuchan por UDP, al que no afectan. Ejecuta con --network netns`,
+  }),
+  'links-unproven': entry<Texts<'faults'>>({
+    en: ({ faults }) =>
+      `the network faults (${faults}) do not count: they met no message, and Ordeal could not tell whether the nodes use other addresses than those that it gave them. On Linux, --network netns reaches all of them`,
+    es: ({ faults }) =>
+      `los fallos de red (${faults}) no cuentan: no afectaron a ningún mensaje, y Ordeal no pudo saber si los nodos usan direcciones distintas de las que les dio. En Linux, --network netns las abarca todas`,
+  }),
   'links-avoided': entry<Texts<'faults' | 'from' | 'to'>>({
     en: ({ faults, from, to }) =>
       `the network faults (${faults}) do not count: ${from} connected to ${to} at an address that they do not reach. Use only the peer addresses that Ordeal gives each node, or run with --network netns`,
@@ -317,6 +335,24 @@ export const gapMessages = {
       `the partitions tested nothing: while ${from} was cut off from ${to}, ${to} returned the sum ${value}, which includes increments that only the side of ${from} was given. The nodes probably share a file, a Unix socket or a database. Let them exchange data only through the addresses that Ordeal gives them, or choose other faults`,
     es: ({ value, from, to }) =>
       `las particiones no probaron nada: mientras ${from} estaba aislado de ${to}, ${to} devolvió la suma ${value}, que incluye incrementos que solo recibió el lado de ${from}. Probablemente los nodos comparten un archivo, un socket Unix o una base de datos. Haz que intercambien datos solo mediante las direcciones que Ordeal les da, o elige otros fallos`,
+  }),
+  'stock-crossed': entry<Texts<'key' | 'value' | 'from' | 'to'>>({
+    en: ({ key, value, from, to }) =>
+      `the partitions tested nothing: while ${from} was cut off from ${to}, ${to} returned a stock of ${value} for ${key}, which includes sales that only the side of ${from} was given. The nodes probably share a file, a Unix socket or a database. Let them exchange data only through the addresses that Ordeal gives them, or choose other faults`,
+    es: ({ key, value, from, to }) =>
+      `las particiones no probaron nada: mientras ${from} estaba aislado de ${to}, ${to} devolvió unas existencias de ${value} para ${key}, que incluyen ventas que solo recibió el lado de ${from}. Probablemente los nodos comparten un archivo, un socket Unix o una base de datos. Haz que intercambien datos solo mediante las direcciones que Ordeal les da, o elige otros fallos`,
+  }),
+  'both-sides-updated': entry<Texts<'key' | 'value' | 'from' | 'to'>>({
+    en: ({ key, from, to }) =>
+      `while ${from} was cut off from ${to}, both acknowledged an update of ${key}. Either that was safe only by luck, or the partitions tested nothing, because the nodes share a file, a Unix socket or a database. Run more seeds, and let the nodes exchange data only through the addresses that Ordeal gives them`,
+    es: ({ key, from, to }) =>
+      `mientras ${from} estaba aislado de ${to}, ambos confirmaron una actualización de ${key}. O bien salió bien por suerte, o bien las particiones no probaron nada, porque los nodos comparten un archivo, un socket Unix o una base de datos. Ejecuta más semillas, y haz que los nodos intercambien datos solo mediante las direcciones que Ordeal les da`,
+  }),
+  'unless-client-routes': entry<Texts<'finding'>>({
+    en: ({ finding }) =>
+      `${finding}. If your client asks other nodes than the one that it is given, set routesRequests: true beside its operations`,
+    es: ({ finding }) =>
+      `${finding}. Si tu cliente consulta otros nodos además del que recibe, pon routesRequests: true junto a sus operaciones`,
   }),
   'value-crossed': entry<Texts<'key' | 'value' | 'from' | 'to'>>({
     en: ({ key, value, from, to }) =>

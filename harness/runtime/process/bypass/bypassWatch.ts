@@ -75,8 +75,9 @@ export class BypassWatch {
   async stop(): Promise<BypassObservations> {
     this.stopping.abort();
     const hasWatched = await this.watching;
-    const { bypass, isDoubtful } = this.sockets;
+    const { bypass, usesDatagrams, isDoubtful } = this.sockets;
     if (bypass !== undefined) return { bypass };
+    if (usesDatagrams) return { usesDatagrams };
     return hasWatched && !isDoubtful ? {} : { mayBypassLinks: true };
   }
 

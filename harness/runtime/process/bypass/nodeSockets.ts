@@ -93,6 +93,12 @@ export class NodeSockets {
     return unexplained.reduce((sum, [, count]) => sum + count, 0);
   }
 
+  /** Whether several nodes listen for datagrams. One alone has no peer that could respond. */
+  get usesDatagrams(): boolean {
+    const listeners = [...this.listeners.values()].flat().filter(({ protocol }) => protocol === 'udp');
+    return new Set(listeners.map(({ node }) => node)).size > 1;
+  }
+
   /** Whether a bypass could have been missed. The tables do not show where an unconnected socket sends its datagrams. */
   get isDoubtful(): boolean {
     const listeners = [...this.listeners.values()].flat();

@@ -3,13 +3,14 @@ import assert from 'node:assert/strict';
 import type { JsonObject } from '../../../../harness/base/json.ts';
 import { outcomeOfRun } from '../../../../harness/campaign/trials/outcome.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
+import type { Guarantee } from '../../../../harness/contract/guarantee.ts';
 import { crossingIn, separationSightings } from '../../../../harness/results/evidence/crossings.ts';
 import { cutPeriods } from '../../../../harness/results/evidence/cuts.ts';
 import type { RunFacts } from '../../../../harness/results/evidence/scene.ts';
 import { specNamed } from '../../../../harness/specs/index.ts';
 import { described } from '../../run/described.ts';
 import { byClient, call, event, fault, gapsIn, heal, read, resultsOf, write, type Step } from './runs.ts';
-import { config as anySize, sceneOf, table, unfinished } from './scenes.ts';
+import { config as anySize, plan, sceneOf, table, unfinished } from './scenes.ts';
 
 const config = { ...anySize, nodes: 3 };
 const ordinary = described({ config });
@@ -178,6 +179,73 @@ describe('a sum that a node returns during a partition', () => {
   );
 });
 
+describe('a stock that a node returns during a partition', () => {
+  const restock = call('restock', 10);
+  const sell = (units: number, more = {}): Step => byClient(2, call('sell', units, more));
+  const stockAtN2 = (cantidad: number): Step =>
+    byClient(1, call('read', null, { ...atN2, result: { cantidad } }));
+  table(
+    (steps) => routeIn(steps, 'inventory'),
+    [
+      [
+        'has crossed if the other sales are too few',
+        'n1 → n2',
+        restock,
+        sell(2),
+        ...during(sell(3), stockAtN2(7)),
+      ],
+      ['may come from before the cut', 'none', restock, sell(3), ...during(sell(3), stockAtN2(7))],
+      ['may be that of an unknown product', 'none', restock, ...during(sell(10), stockAtN2(0))],
+      ['may lack a restock', 'none', restock, call('restock', 7), ...during(sell(3), stockAtN2(7))],
+      [
+        'may have come with a sale that moved',
+        'none',
+        restock,
+        ...during(sell(3), byClient(3, call('sell', 1, { movedTo: 'n2' })), stockAtN2(6)),
+      ],
+    ],
+  );
+});
+
+describe('updates that conflict across a partition', () => {
+  const acquire = (client: number, more = {}): Step => byClient(client, call('acquire', `c${client}`, more));
+  const atN1 = [acquire(0), call('release', 'c0')];
+  const [asking, granted] = acquire(1, atN2).map((op) => [op]) as [Step, Step];
+  table(
+    (steps) => routeIn(steps, 'lock'),
+    [
+      ['have crossed if both sides grant a lock', 'n1 → n2', ...during(...atN1, acquire(1, atN2))],
+      ['may be granted by one side', 'none', ...during(acquire(0, atN3), acquire(1, atN2))],
+      ['may be of different locks', 'none', ...during(...atN1, acquire(1, { ...atN2, key: 'y' }))],
+      ['may be refused', 'none', ...during(...atN1, acquire(1, { ...atN2, result: false }))],
+      ['may fail', 'none', ...during(acquire(0, { error: '503' }), acquire(1, atN2))],
+      ['may be redirected', 'none', ...during(acquire(0, { movedTo: 'n3' }), acquire(1, atN2))],
+      ['may have been decided before the cut', 'none', asking, ...during(...atN1, granted)],
+    ],
+  );
+
+  const transfer = (client: number, from: string, to: string, more = {}): Step =>
+    byClient(client, call('transfer', { from, to, amount: 1 }, more));
+  const routeUnder = (level: Guarantee, from: string, to: string): string | undefined => {
+    const steps = during(transfer(0, 'a', 'b'), transfer(1, from, to, atN2));
+    const scene = sceneOf(steps, {
+      spec: specNamed('bank')!,
+      run: ordinary,
+      plan: { ...plan, levels: [level] },
+    });
+    return crossingIn(scene, cutPeriods(scene.history, ['n1', 'n2', 'n3']))?.key;
+  };
+  it('have crossed if both sides change one account, and the claim forbids that', () =>
+    assert.deepEqual(
+      [
+        routeUnder('serializable', 'b', 'c'),
+        routeUnder('serializable', 'c', 'd'),
+        routeUnder('read-committed', 'b', 'c'),
+      ],
+      ['b', undefined, undefined],
+    ));
+});
+
 describe('a run in which a value crossed a cut', () => {
   const effects = { 'link-cut': 4 };
   const run = {
@@ -210,11 +278,15 @@ describe('a run in which a value crossed a cut', () => {
   it('still shows a violation', () => assert.equal(resultsOf([...steps, read(null)], run).valid, false));
 
   const { roster } = ordinary.description;
+  const behindProxy = {
+    ...ordinary.description,
+    roster: { ...roster, fronts: ['n4'], all: [...roster.all, 'n4'] },
+  } as const;
   const claim = { guarantees: [], because: '' };
   const maelstrom = { program: 'x', args: [], workload: 'lin-kv', topology: 'grid', claim };
   const carriers: readonly (readonly [string, Partial<RunFacts>, ...Step[]])[] = [
-    ['a proxy', { description: { ...ordinary.description, roster: { ...roster, fronts: ['n4'] } } }],
-    ['a client adapter', { config: program({ client: 'adapter.ts' }) }],
+    ['a proxy on neither side', { description: behindProxy }],
+    ['an adapter that routes requests', { config: program({ client: 'adapter.ts' }) }],
     [
       "a test file's client or database",
       { config: { ...config, system: { given: 'x', version: null, claim } } },
@@ -232,6 +304,18 @@ describe('a run in which a value crossed a cut', () => {
         [1, 0],
       );
     });
+
+  it('has one if its proxy is on one side', () => {
+    const cut = start({ groups: [['n1'], ['n2', 'n3', 'n4']] });
+    const scene = sceneOf([cut, ...crossing, stop()], { run: { ...ordinary, description: behindProxy } });
+    assert.equal(separationSightings(scene)[0]!.seen, 0);
+  });
+
+  it("has one if a user's client asks only its own node, and says how to state otherwise", () => {
+    const observed = { ...run.observed, asksGivenNode: true } as const;
+    const [gap = ''] = gapsIn(steps, { config: program({ client: 'adapter.ts' }), observed });
+    assert.match(gap, /n2 returned it.* set routesRequests: true/);
+  });
 
   it('warns of a shared folder even if none did', () => {
     const calm = [...during(write(1)), heal, read(1)];

@@ -96,6 +96,19 @@ describe('a partition of links that carried messages', () => {
     assert.equal(resultsOf(acknowledged, { ...bypassed, workload }).valid, 'unknown');
   });
 
+  it('does not count if the nodes listen for datagrams', () => {
+    const run = { config, linkCounts, observed: { ...used, usesDatagrams: true } } as const;
+    assert.match(gapsIn(steps, run).join(), /do not count: several nodes listen for UDP/);
+    assert.match(resultsOf(steps, { ...run, defaultFaults: config.faults }).warnings.join(), /UDP/);
+  });
+
+  it('does not count if it met no message, and another way could have been missed', () => {
+    const run = { config, linkCounts: { 'messages-passed': 10 }, observed: used };
+    const unwatched = { ...run, observed: { ...used, mayBypassLinks: true } } as const;
+    assert.deepEqual(gapsIn(steps, run), []);
+    assert.match(gapsIn(steps, unwatched).join(), /do not count: they met no message/);
+  });
+
   it('counts with a warning if such a connection could have been missed', () => {
     const run = { config, linkCounts, observed: { ...used, mayBypassLinks: true } } as const;
     const { valid, warnings, repro } = resultsOf(steps, run);

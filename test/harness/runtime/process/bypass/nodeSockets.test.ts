@@ -92,6 +92,14 @@ describe('the sockets of nodes', () => {
       assert.deepEqual([sockets.bypass, sockets.isDoubtful], [undefined, isDoubtful]);
     });
 
+  it('show that nodes use datagrams only if several listen for them', () => {
+    const udp = [1, 2].map((node) => open(node, { ...row('listening', 7000 + node, 0), protocol: 'udp' }));
+    assert.deepEqual(
+      [udp.slice(1), udp].map((events) => socketsAfter(events).usesDatagrams),
+      [false, true],
+    );
+  });
+
   it("leave a doubt if a node's are hidden", () => assert(socketsAfter([], [listens(1, 5001)]).isDoubtful));
 
   it('are read from the tables of either address family', () => {
