@@ -127,7 +127,7 @@ export class RaftCheck {
       mayBeCompacted,
       ifWhole: mayBeCompacted && ofLogs[0] ? failureOf(ofLogs[0]) : undefined,
       commitWentBack,
-      renumbering: isRenumbered && ofLogs.length > 0 ? numbering : undefined,
+      renumbering: isRenumbered && !mayBeCompacted && ofLogs.length > 0 ? numbering : undefined,
     };
   }
 
