@@ -108,5 +108,5 @@ function partAt(part: Part, event: number): Part {
       continue;
     rows[count++] = row;
   }
-  return { ...part, history, rows: rows.subarray(0, count) };
+  return { ...part, history, rows: rows.subarray(0, count), isPrefix: true };
 }

@@ -13,8 +13,16 @@
  */
 import { nullId } from '../../../history/columns/interner.ts';
 import { never, okOutcome } from '../../../history/columns/operations.ts';
+import { firstWhere } from '../../../history/columns/sorted.ts';
 import { queue } from '../../../specs/queue.ts';
-import { insertedLater, neverEmpty, neverInserted, overtaken, removedTwice } from './queueWitness.ts';
+import {
+  insertedLater,
+  neverEmpty,
+  neverInserted,
+  overtaken,
+  removedTwice,
+  tooFewOpen,
+} from './queueWitness.ts';
 import type { Refutation } from './refutation.ts';
 import { none, scratchOf } from './scratch.ts';
 import { startsEmpty, type Decision, type Part, type SpecialCase } from './specialCase.ts';
@@ -38,7 +46,7 @@ export const fifoQueue: SpecialCase = {
   },
 };
 
-/** Undefined if the open dequeues are too few or too late. No few operations prove that, so the search explains it. */
+/** Undefined only if open dequeues start too late for an empty one in a way that counting does not show. The search explains that. */
 function decisionOf(elements: Elements): Decision | undefined {
   const unmatched = matchDequeues(elements);
   if (unmatched) return unmatched;
@@ -51,7 +59,26 @@ function decisionOf(elements: Elements): Decision | undefined {
   if (certain) return certain;
   const missing = byEnd.filter((element) => dequeue[element] === none);
   for (const [at, element] of missing.entries()) dequeue[element] = openDequeues[at] ?? none;
-  return violationAmong(byEnd) ? undefined : { valid: true };
+  if (violationAmong(byEnd) === undefined) return { valid: true };
+  // The proof would say of a dequeue in flight that its outcome is unknown.
+  return elements.part.isPrefix ? undefined : findShortage(elements, missing);
+}
+
+/** Finds a dequeue with more `missing` elements ahead of it than open dequeues had started when it completed. */
+function findShortage(elements: Elements, missing: Int32Array): Refutation | undefined {
+  const { part, enqueue, openDequeues, scratch } = elements;
+  const { f, start, end, output, outcome } = part.history.operations;
+  const dequeueF = part.history.events.fNames.find('dequeue');
+  const lost = Array.from(missing, (element) => enqueue[element]!);
+  for (const row of part.rows) {
+    if (f[row] !== dequeueF || outcome[row] !== okOutcome) continue;
+    const behind = output[row] === nullId ? row : enqueue[scratch.notes[output[row]!]!]!;
+    const ahead = firstWhere(lost.length, (at) => end[lost[at]!]! > start[behind]!);
+    const open = firstWhere(openDequeues.length, (at) => start[openDequeues[at]!]! > end[row]!);
+    if (ahead > open)
+      return tooFewOpen(part, row, behind, lost.slice(0, open + 1), openDequeues.slice(0, open));
+  }
+  return undefined;
 }
 
 function matchDequeues(elements: Elements): Refutation | undefined {

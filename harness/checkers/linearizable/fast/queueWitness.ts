@@ -68,6 +68,28 @@ export function overtaken({ part, enqueue, dequeue }: Elements, first: number, s
   });
 }
 
+/**
+ * The `enqueues` completed before `behind` started, which is the dequeue in `row` if that found nothing, and else the enqueue of its
+ * element. No response shows their elements, and the `open` dequeues are one too few to have removed them.
+ */
+export function tooFewOpen(
+  part: Part,
+  row: number,
+  behind: number,
+  enqueues: readonly number[],
+  open: readonly number[],
+): Refutation {
+  return new Refutation(() => {
+    const last = enqueues.at(-1)!;
+    const order = `${describeRow(part, last)} completed before ${behind === row ? 'it' : describeRow(part, behind)} started`;
+    const why =
+      open.length === 0
+        ? `${order}. No dequeue returned ${elementOf(part, last)}, and none with an unknown outcome had started in time to remove it`
+        : `${order}. No dequeue returned ${enqueues.length} elements that were enqueued by then, and those with an unknown outcome could have removed only ${open.length} in time`;
+    return { rows: [row, behind, ...enqueues, ...open], sentence: `${headOf(part, row)}, but ${why}.` };
+  });
+}
+
 /** A dequeue found the queue empty, but an element of `cover` was present at every moment of it. */
 export function neverEmpty(
   { part, enqueue, dequeue }: Elements,

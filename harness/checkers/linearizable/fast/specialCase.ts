@@ -14,6 +14,8 @@ export interface Part {
   readonly rows: Int32Array;
   /** The initial state, in the form that the spec's `init` accepts. */
   readonly initial: Json | undefined;
+  /** The history is cut short, so some of its open operations did get a response later. */
+  readonly isPrefix?: true;
 }
 
 /** The result of a special case. A violation includes operations that prove it regardless of all the others. */

@@ -12,6 +12,7 @@ import type { Cell } from '../../../../../harness/specs/register.ts';
 import { set } from '../../../../../harness/specs/set.ts';
 import type { Json } from '../../../../../harness/base/json.ts';
 import { agreesOn } from '../../fuzz.ts';
+import { parseDrawing } from '../../notation.ts';
 import { corrupted, type Draw } from '../../randomHistory.ts';
 import { historiesOf, matchesReference, type Behaviour } from './histories.ts';
 import { isAllowed, wholeOf } from './orders.ts';
@@ -95,6 +96,32 @@ describe('special cases for containers agree with brute force', () => {
     },
     runs,
   );
+  agreesOn(
+    'every FIFO queue of unique elements that is never found empty, whatever dequeues are open',
+    historiesOf({ behaviour: queued, operations: 12 }),
+    (ops) => {
+      const part = wholeOf(History.of(ops), queue);
+      const enqueued = ops.filter(({ f, type }) => f === 'enqueue' && type === 'invoke');
+      const isEverEmpty = ops.some(
+        ({ f, type, value }) => f === 'dequeue' && type === 'ok' && value === null,
+      );
+      if (!isEverEmpty && new Set(enqueued.map(({ value }) => value)).size === enqueued.length)
+        assert.equal(fifoQueue.decide(part)?.valid, isAllowed(part));
+    },
+    runs,
+  );
+  it('a lost element of a queue is found although other dequeues are open', () => {
+    const drawing = [
+      'p0  |- enqueue 1 -| |- enqueue 2 -| |- enqueue 3 -| |- dequeue -> 3 -|',
+      'p1  |- dequeue -?',
+    ];
+    const decision = fifoQueue.decide(wholeOf(History.of(parseDrawing(drawing.join('\n')).history), queue));
+    assert(decision?.valid === false);
+    assert.match(
+      decision.sentence,
+      /returned 3, but enqueue 2 .* returned 2 elements .* removed only 1 in time\.$/,
+    );
+  });
   agreesOn(
     'FIFO queues without open dequeues',
     historiesOf({ behaviour: queued, operations: 12 }).map(withoutOpenDequeues),
