@@ -32,7 +32,7 @@ export function checkWork(
   expected: 'valid' | `invalid: ${string}`,
 ): Work {
   return {
-    // Every operation in a generated history completes.
+    // Every operation in a generated history has two events.
     operations: history.length / 2,
     expected,
     run: () => describe(checkLevel(level, spec, history)),

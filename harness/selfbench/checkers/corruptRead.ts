@@ -4,6 +4,7 @@ import { History } from '../../history/columns/history.ts';
 import { falseId } from '../../history/columns/interner.ts';
 import { noEvent, okOutcome } from '../../history/columns/operations.ts';
 import { casOf } from '../../specs/register.ts';
+import type { Variant } from './timeouts.ts';
 
 /** How many operations before a read are examined. */
 const windowRows = 300;
@@ -11,9 +12,9 @@ const windowRows = 300;
 /**
  * A copy of a CAS register's history in which one read in the last quarter returns a stale value that was really written. No
  * linearization exists: another write started after all writes of that value had completed, and completed before the
- * read started.
+ * read started. `variant` spares those writes, since an open one could explain the read.
  */
-export function withCorruptedRead(history: History): History {
+export function withCorruptedRead(history: History, variant: Variant = (same) => same): History {
   const { operations, events } = history;
   const read = events.fNames.find('read');
   for (let row = Math.floor(0.75 * operations.length); row < operations.length; row++) {
@@ -22,7 +23,8 @@ export function withCorruptedRead(history: History): History {
     if (stale === undefined) continue;
     const value = events.value.slice();
     value[operations.completion[row] ?? noEvent] = stale;
-    return new History({ ...events, value }, history.reading);
+    const isSpared = (other: number): boolean => other === row || targetOf(history, other) === stale;
+    return variant(new History({ ...events, value }, history.reading), isSpared);
   }
   throw new RangeError('the history has no read to corrupt');
 }
@@ -68,11 +70,16 @@ function staleValue(history: History, row: number): number | undefined {
 }
 
 /** The id of the value that an operation wrote, if any. */
-function writtenBy({ operations, events }: History, row: number): number | undefined {
+function writtenBy(history: History, row: number): number | undefined {
+  return history.operations.output[row] === falseId ? undefined : targetOf(history, row);
+}
+
+/** The id of the value that an operation tried to write, if any. */
+function targetOf({ operations, events }: History, row: number): number | undefined {
   const { fNames, values } = events;
   const f = fNames.get(operations.f[row] ?? 0);
   const input = operations.input[row] ?? 0;
   if (f === 'write') return input;
-  if (f !== 'cas' || operations.output[row] === falseId) return undefined;
+  if (f !== 'cas') return undefined;
   return values.idOf(casOf(values.get(input))[1]);
 }

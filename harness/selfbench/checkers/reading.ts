@@ -6,12 +6,12 @@ import type { Op } from '../../contract/event.ts';
 import { readJsonl } from '../../history/formats/jsonl.ts';
 import type { CasePaths, Work } from './benchCase.ts';
 import { registerHistory } from './registerHistory.ts';
+import type { Variant } from './timeouts.ts';
 
 const lines = 1_000_000;
 
 const fileIn = ({ folder }: CasePaths): string => join(folder, 'history.jsonl');
 
-/** Writes the history as a run would, including the node of each operation. */
 /** As Ordeal writes an event. */
 const ownLine = (op: Op): string => JSON.stringify(op);
 
@@ -21,8 +21,9 @@ export function otherLine({ type, f, key, value, process, timeNs, node }: Op): s
   return JSON.stringify(event).replaceAll(/[,:]/g, '$& ');
 }
 
-export function writeLines(place: CasePaths, lineOf: (op: Op) => string = ownLine): void {
-  const history = registerHistory({ operations: lines / 2, clients: 10, keys: 100, seed: 1 });
+/** Writes the history as a run would, including the node of each operation. */
+export function writeLines(place: CasePaths, variant: Variant, lineOf: (op: Op) => string = ownLine): void {
+  const history = variant(registerHistory({ operations: lines / 2, clients: 10, keys: 100, seed: 1 }));
   const fd = openSync(fileIn(place), 'w');
   let text = '';
   for (const op of history.ops()) {

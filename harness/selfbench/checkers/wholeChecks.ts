@@ -7,6 +7,7 @@ import { reportWriter } from '../../check/writeReport.ts';
 import type { BenchCase, CasePaths } from './benchCase.ts';
 import { withStaleList } from './corruptRead.ts';
 import { listAppendHistory } from './listAppendHistory.ts';
+import type { Variant } from './timeouts.ts';
 
 interface Load {
   readonly transactions: number;
@@ -18,13 +19,12 @@ interface Load {
 const budget = 600;
 
 /** The set-up and the work of a case that checks list-append transactions. */
-export function wholeCheck({
-  transactions,
-  isStale,
-  output,
-}: Load): Pick<BenchCase, 'makeFiles' | 'prepare'> {
+export function wholeCheck(
+  variant: Variant,
+  { transactions, isStale, output }: Load,
+): Pick<BenchCase, 'makeFiles' | 'prepare'> {
   const fileIn = ({ folder }: CasePaths): string =>
-    join(folder, `${isStale ? 'stale' : 'valid'}-${transactions}.edn`);
+    join(folder, `${isStale ? 'stale' : 'valid'}-${transactions}-${variant.name}.edn`);
   const run = (file: string): string => {
     const checked = checkFile(file, { budget, brief: output === 'brief', measure: output !== 'brief' });
     if (output === 'report') reportWriter(`${file}.html`, 'ordeal check')(checked);
@@ -39,7 +39,7 @@ export function wholeCheck({
     makeFiles: (place) => {
       if (existsSync(fileIn(place))) return;
       const history = listAppendHistory({ transactions, clients: 10, seed: 1 });
-      exportEdn(isStale ? withStaleList(history) : history, [], fileIn(place));
+      exportEdn(variant(isStale ? withStaleList(history) : history), [], fileIn(place));
     },
     prepare: (place) => ({
       operations: transactions,

@@ -86,6 +86,18 @@ describe('bench:checkers', () => {
     for (const { less, more } of outputPairs) assert.ok(names.includes(less) && names.includes(more));
   });
 
+  it('has a twin with timeouts of each generated case', () => {
+    const names = benchCases.filter(({ needsHistories }) => !needsHistories).map(({ name }) => name);
+    const { true: twins, false: plain = [] } = Object.groupBy(
+      names,
+      (name) => `${name.endsWith('-timeouts')}` as const,
+    );
+    assert.deepEqual(
+      twins,
+      plain.map((name) => `${name}-timeouts`),
+    );
+  });
+
   it('measures a case in its own process, and prints JSON that matches its schema', async () => {
     const { code, stdout, stderr } = await runCommand([
       'bench-checkers',
@@ -102,7 +114,10 @@ describe('bench:checkers', () => {
     assert.equal(rounds, 2);
     assert.deepEqual(
       cases.map(({ name, operations, result }) => [name, operations, result]),
-      [['cas-30-clients', 1000, 'valid']],
+      [
+        ['cas-30-clients', 1000, 'valid'],
+        ['cas-30-clients-timeouts', 1000, 'valid'],
+      ],
     );
     assert.equal(cases[0]?.milliseconds.length, 2);
     assert.match(stderr, /^cas-30-clients: .* ms/);

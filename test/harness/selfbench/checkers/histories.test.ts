@@ -5,6 +5,7 @@ import { checkLevel } from '../../../../harness/selfbench/checkers/checking.ts';
 import { listAppendHistory } from '../../../../harness/selfbench/checkers/listAppendHistory.ts';
 import { plantedCycles } from '../../../../harness/selfbench/checkers/plantedCycles.ts';
 import { registerHistory } from '../../../../harness/selfbench/checkers/registerHistory.ts';
+import { withTimeouts } from '../../../../harness/selfbench/checkers/timeouts.ts';
 import type { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 
@@ -59,6 +60,24 @@ describe('generated benchmark histories', () => {
       const written = correct.filter(({ f, index }) => f === 'write' && index < (changed[0]?.index ?? 0));
       assert.ok(written.some(({ value }) => value === changed[0]?.value));
     }
+  });
+
+  it('keep their verdicts with timeouts, after which a process invokes nothing', () => {
+    const whole = registerHistory({ operations: 2000, clients: 10, keys: 1, values: 5, seed: 1 });
+    const history = withTimeouts(whole);
+    const ops = [...history.ops()];
+    const timeouts = ops.filter(({ type }) => type === 'info');
+    assert.equal(timeouts.length, 4);
+    for (const timeout of timeouts)
+      assert.equal(
+        ops.findLast(({ process }) => process === timeout.process),
+        timeout,
+      );
+    assert.equal(checkLevel('linearizable', 'cas-register', history).valid, true);
+    assert.equal(
+      checkLevel('linearizable', 'cas-register', withCorruptedRead(whole, withTimeouts)).valid,
+      false,
+    );
   });
 
   it('are causally convergent but not linearizable for the lagging store', () => {
