@@ -42,6 +42,8 @@ export interface SearchOptions {
    * taken effect. Requires an automaton whose states are all known. `choices` then does not give an order.
    */
   readonly since?: number;
+  /** An open operation may take effect any number of times. That allows more orders, so only a refutation counts. */
+  readonly reusesOpen?: boolean;
   /** The search gives up at once if there are more groups of open operations than this. */
   readonly groupsMax?: number;
 }
@@ -69,6 +71,7 @@ export class Search {
   private readonly allowance: MemoryAllowance;
   private readonly limit: number;
   private readonly isNeedFirst: boolean;
+  private readonly reusesOpen: boolean;
 
   /** The current configuration: the awaited completion, the state, and the mask and counts. */
   private number = 0;
@@ -95,6 +98,7 @@ export class Search {
     this.window = new Window(problem, allowance);
     const { window } = this;
     this.limit = Math.min(options.limit ?? window.count, window.count);
+    this.reusesOpen = options.reusesOpen ?? false;
     const isHasty = options.prunes ?? true;
     this.isNeedFirst = isHasty && options.inCompletionOrder !== true;
     if (isHasty && automaton.hasFootprints && allowance.wordsLeft >= 0)
@@ -320,6 +324,7 @@ export class Search {
       this.stack[frame + 1] = count + group + 1;
       this.stack[frame + 2] = ~group;
       this.load(entry, number, next);
+      if (this.reusesOpen) return true;
       const word = this.window.slotWords + (groups.word[group] as number);
       this.current[word] = (this.current[word] as number) + (1 << (groups.shift[group] as number));
       return true;

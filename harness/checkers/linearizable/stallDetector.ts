@@ -57,8 +57,11 @@ export class StallDetector {
     const completions = this.threshold / nodesPerCompletion;
     const nodesMax = this.threshold;
     this.threshold *= thresholdGrowth;
-    const nodes = refute(search, completions, nodesMax);
-    return nodes;
+    const nodes = refute(search, completions, nodesMax, false);
+    if (search.status !== 'searching' || search.groups.count === 0) return nodes;
+    // Each subset of the open operations is a configuration of its own, unless they can be reused. They also make nearly every
+    // state possible at every completion, so this covers fewer.
+    return nodes + refute(search, Math.sqrt(nodesMax) / 2, nodesMax, true);
   }
 
   private stepBack(): void {
@@ -68,7 +71,7 @@ export class StallDetector {
   }
 }
 
-function refute(search: Search, completions: number, nodesMax: number): number {
+function refute(search: Search, completions: number, nodesMax: number, reusesOpen: boolean): number {
   const { automaton, window, problem, farthest } = search;
   // The states cannot be enumerated if the spec has no footprints or its states grow.
   if (!automaton.hasFootprints || automaton.grows || farthest <= completions) return 0;
@@ -79,7 +82,11 @@ function refute(search: Search, completions: number, nodesMax: number): number {
   const part = between(problem, since, window.end[farthest] as number);
   const { allowance } = automaton;
   const { wordsLeft } = allowance;
-  const suffixSearch = new Search(automaton, part, allowance, { limit: farthest + 1 - cut, since });
+  const suffixSearch = new Search(automaton, part, allowance, {
+    limit: farthest + 1 - cut,
+    since,
+    reusesOpen,
+  });
   suffixSearch.run(nodesMax);
   allowance.wordsLeft = wordsLeft;
   if (suffixSearch.status === 'not-linearizable') search.refute();

@@ -6,6 +6,9 @@ import { between } from '../../../../harness/checkers/linearizable/problem.ts';
 import { Search } from '../../../../harness/checkers/linearizable/search.ts';
 import { searchOf } from '../../../../harness/checkers/linearizable/searchOf.ts';
 import { registerHistory } from '../../../../harness/selfbench/checkers/registerHistory.ts';
+import { nodeBudget } from '../../../../harness/checkers/budget.ts';
+import { linearizable } from '../../../../harness/checkers/linearizable/linearizable.ts';
+import { withTimeouts } from '../../../../harness/selfbench/checkers/timeouts.ts';
 import { withCorruptedRead } from '../../../../harness/selfbench/checkers/corruptRead.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { casRegister } from '../../../../harness/specs/register.ts';
@@ -45,8 +48,9 @@ describe('refuting a search from its last operations', () => {
         const last = cut + ((cutAt >>> 5) % (window.count - cut));
         const since = window.end[cut - 1] ?? 0;
         const part = between(problem, since, window.end[last] ?? 0);
-        const near = finished(new Search(automaton, part, { ...whole }, { limit: last + 1 - cut, since }));
-        if (near.status === 'linearizable') seen.possible++;
+        const near = (reusesOpen: boolean): Search =>
+          finished(new Search(automaton, part, { ...whole }, { limit: last + 1 - cut, since, reusesOpen }));
+        if ([false, true].every((reusesOpen) => near(reusesOpen).status === 'linearizable')) seen.possible++;
         else {
           seen.refuted++;
           const until = finished(new Search(automaton, problem, { ...whole }, { limit: last + 1 }));
@@ -84,6 +88,12 @@ describe('a stuck search', () => {
       assert.equal(search.farthest, exhaustive.farthest);
       assert(search.nodes * 2 < exhaustive.nodes, `${search.nodes} of ${exhaustive.nodes}`);
     }
+  });
+
+  it('is refuted soon although many timeouts came before', () => {
+    const load = { operations: 30_000, clients: 10, keys: 1, values: 5, seed: 1 };
+    const history = withCorruptedRead(registerHistory(load), withTimeouts);
+    assert.equal(linearizable(casRegister).check(history, nodeBudget(300_000)).valid, false);
   });
 
   it('is never refuted if the history is linearizable', () => {
