@@ -5,6 +5,7 @@ import { budgetUsedUp } from '../checkers/conclude.ts';
 import { History } from '../history/columns/history.ts';
 import { inPart } from '../history/formats/merged.ts';
 import { decide, withoutVerdict } from './ambiguity/decide.ts';
+import { CheckClock } from './checkClock.ts';
 import { checkedFileOf, type CheckedFile } from './evaluate.ts';
 import { exportEdn } from './exportEdn.ts';
 import { checkInputOf } from './input.ts';
@@ -39,7 +40,7 @@ export function checkFile(path: string | readonly string[], given: CheckFileOpti
 }
 
 function checkSource(located: Source, paths: readonly string[], given: CheckFileOptions): CheckedFile {
-  const { budget = defaultBudgetSeconds, brief, measure, signal, onProgress } = given;
+  const { budget = defaultBudgetSeconds, brief, measure, signal, onProgress, explainsLater = false } = given;
   const options = inputOptionsOf(given);
   /** Set at the first byte, because waiting for a pipe is not part of the budget. */
   let deadlineMs: number | undefined;
@@ -61,15 +62,17 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
   }
   const input = checkInputOf(recording, options);
   if (given.exportEdn !== undefined) exportEdn(input.history, paths, given.exportEdn);
+  const clock = new CheckClock();
   const checked = decide(input, {
     strongest: options.guarantee === 'strongest' ? 'asked' : brief ? 'never' : 'when-open',
     measured: measure ? 'when-violated' : 'never',
     measuresForSummary: measure === 'summary',
     minimisesRequestedOnly: true,
+    minimisesLazily: explainsLater,
     ...(brief && { minimisedMax: 0 }),
     startBudget: (operations) =>
       observed(
-        deadlineBudget(() => performance.now(), Math.max(remainingMs(), 1000 * budget * shareAfterDeadline)),
+        deadlineBudget(clock.nowMs, Math.max(remainingMs(), 1000 * budget * shareAfterDeadline)),
         () => {
           onProgress?.({ phase: 'checking', operations });
           return signal?.aborted !== true;
@@ -77,6 +80,7 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
       ),
   });
   signal?.throwIfAborted();
+  if (explainsLater) clock.startExplaining(1000 * budget, remainingMs());
   return withBudgetAdvice(checked, budget);
 }
 

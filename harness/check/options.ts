@@ -43,6 +43,8 @@ export interface CheckFileOptions extends Partial<Reading> {
   readonly budget?: number;
   /** Compute only the verdict: no minimal counterexamples and no other guarantees. */
   readonly brief?: boolean;
+  /** Return as soon as the verdict is known. Reading the anomalies then explains them, within a time that starts at once (checkClock.ts). */
+  readonly explainsLater?: boolean;
   /** Also measure how stale the reads of an invalid history were. `summary`: only what the terminal shows. */
   readonly measure?: boolean | 'summary';
   /** Also write the history to this file, as Jepsen's EDN. */

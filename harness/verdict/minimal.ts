@@ -128,7 +128,7 @@ class Minimiser {
 
   /** The sorted events of the minimal sub-history, or undefined if no part reproduces the anomaly. */
   result(): number[] | undefined {
-    const { history, anomaly, sources } = this.input;
+    const { history, anomaly, budget, sources } = this.input;
     const witness = rowsOf(history, new Set(anomaly.ops));
     // Transactions read from transactions that read too, so a late witness may need most of the history.
     if (witness.length <= keptMax && sources.needed(witness, keptMax).size > keptMax) return undefined;
@@ -136,6 +136,8 @@ class Minimiser {
     const namedRows = new Set(witness);
     let fallback: Part | undefined;
     for (const rows of this.startingSets(witness)) {
+      // An excerpt costs about as much as its check.
+      if (!budget.spend(0)) break;
       const excerpt = excerptOf(history, rows);
       const named = new Set(rows.flatMap((row, own) => (namedRows.has(row) ? [own] : [])));
       const part = { excerpt, rows: rows.map((_, own) => own), culprit: rows.indexOf(suspect), named };

@@ -9,7 +9,7 @@ import { atMost, shareOf } from '../checkers/budget.ts';
 import { budgetUsedUp } from '../checkers/conclude.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
 import { levelsRefutedIn } from './edgeCases.ts';
-import { withMinimal, type MinimalOptions } from './minimal.ts';
+import { withMinimal } from './minimal.ts';
 import { runOnce } from './run.ts';
 import type { CheckPlan } from './checkPlan.ts';
 import { findStrongest, levelsIn, withRefuted, type LevelsFound } from './strongest.ts';
@@ -33,6 +33,8 @@ export interface Effort {
   readonly minimisedMax?: number;
   /** Whether to skip minimisation for levels that were not requested. */
   readonly minimisesRequestedOnly?: boolean;
+  /** Whether a verdict's counterexamples are minimised only when its anomalies are first read. */
+  readonly minimisesLazily?: boolean;
 }
 
 export interface CheckOutcome {
@@ -136,10 +138,7 @@ function runCheckers(history: History, plan: CheckPlan, effort: Effort): CheckOu
     verdict: run(effort.measuresForSummary ? forSummary(checker) : checker, shareOf(budget, measureShare)),
   }));
   const deciding = [...requested, ...always];
-  const explained = explainer(history, {
-    observers: plan.observers,
-    ...(effort.minimisedMax !== undefined && { minimisedMax: effort.minimisedMax }),
-  });
+  const explained = explainer(history, plan, effort);
   const spare = shareOf(budget, otherLevelsShare);
   return {
     history,
@@ -248,15 +247,25 @@ function isLevel(name: string): name is Guarantee {
  */
 function explainer(
   history: History,
-  minimal: MinimalOptions,
+  { observers }: CheckPlan,
+  { minimisedMax, minimisesLazily }: Effort,
 ): (checker: Checker | null, verdict: Verdict, budget: Budget) => Verdict {
+  const options = { observers, ...(minimisedMax !== undefined && { minimisedMax }) };
   const explained = new Map<Verdict, Verdict>();
   return (checker, verdict, budget) => {
-    if (checker === null || verdict.valid !== false || minimal.minimisedMax === 0) return verdict;
-    const known = explained.get(verdict);
-    if (known) return known;
-    const minimised = withMinimal(history, checker, verdict, budget, minimal);
-    explained.set(verdict, minimised);
-    return minimised;
+    if (checker === null || verdict.valid !== false || minimisedMax === 0) return verdict;
+    const minimised = (): Verdict => {
+      const known = explained.get(verdict) ?? withMinimal(history, checker, verdict, budget, options);
+      explained.set(verdict, known);
+      return known;
+    };
+    if (minimisesLazily !== true) return minimised();
+    return Object.defineProperties(
+      { ...verdict },
+      {
+        anomalies: { enumerable: true, get: () => minimised().anomalies },
+        heldUntil: { enumerable: true, get: () => minimised().heldUntil },
+      },
+    );
   };
 }

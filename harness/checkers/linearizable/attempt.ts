@@ -11,7 +11,7 @@ import { Search, type SearchOptions } from './search.ts';
 export const explanationWordsMax = 32 * 1024 * 1024;
 
 /** Setting up a search costs one node per this many operations. */
-export const operationsPerNode = 64;
+export const operationsPerNode = 16;
 /** Maximum number of nodes between budget checks. */
 const nodesPerSpend = 4_096;
 

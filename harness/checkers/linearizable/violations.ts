@@ -21,6 +21,8 @@ import type { Anomaly } from '../../contract/verdict.ts';
 
 /** Number of violated keys to explain in full. */
 const explainedMax = 16;
+/** A core costs many searches of its key. So beyond this many operations in searched keys, only the earliest anomaly gets one. */
+const coreOperationsMax = 2_000;
 /** Beyond this many keys, only the key is reported, because locating the operation takes several searches. */
 const locatedMax = 64;
 /** Limits for finding a legal prefix of the few operations in a proof. */
@@ -35,6 +37,7 @@ export class Violations {
   /** Anomalies with the index of the event at which each was detected. A single one needs no index. */
   private readonly located: { readonly at: () => number; readonly anomaly: Anomaly }[] = [];
   private readonly unlocated: Anomaly[] = [];
+  private searchedOperations = 0;
 
   constructor(history: History, spec: SequentialSpec, initial: Json | undefined, budget: Budget) {
     this.history = history;
@@ -59,8 +62,10 @@ export class Violations {
       return;
     }
     const { automaton, problem, window, farthest } = refuted;
-    const isDetailed = this.located.length < explainedMax;
-    const anomaly = lazyAnomaly(key, () => {
+    this.searchedOperations += problem.length;
+    const isCheap = this.located.length < explainedMax && this.searchedOperations <= coreOperationsMax;
+    const anomaly: Anomaly = lazyAnomaly(key, () => {
+      const isDetailed = isCheap || anomaly === this.located[0]!.anomaly;
       automaton.allowance.wordsLeft = explanationWordsMax;
       const effort = new Effort(this.budget, isDetailed);
       try {

@@ -7,7 +7,7 @@ import type { Json } from '../../base/json.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { exitCodes, messageOf, UsageError } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized, message, phraseIn, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
+import { message, phraseIn, phraseOfError, phrasesOf, type Phrase } from '../../contract/messages/index.ts';
 import { worst } from '../../contract/verdict.ts';
 import { checkFile } from '../../check/checkFile.ts';
 import type { CheckedFile, CheckRow } from '../../check/evaluate.ts';
@@ -24,7 +24,7 @@ import { formatsTable, guaranteesTable, operationsTable, sampleHistoriesText } f
 import { runInterruptibly } from './interruptible.ts';
 import { Printer } from './printer.ts';
 import { progressPrinter } from './progress.ts';
-import { describeFile, verdictLine } from './report.ts';
+import { describeFile, evidenceOf, headlineOf, verdictLine } from './report.ts';
 import { createReportWriter } from './reportFlag.ts';
 import { unbuffered, type Streams } from './unbuffered.ts';
 import { checkWords } from './words.ts';
@@ -179,13 +179,14 @@ function run(
     const name = [file].flat().join(' + ');
     try {
       const onProgress = progressPrinter(name, (line) => printer.progress(legible(line)), language);
-      const checked = checkFile(file, { ...options, onProgress });
+      const checked = checkFile(file, { ...options, onProgress, explainsLater: true });
       const { row } = checked;
-      for (const warning of localized(row, language).warnings)
-        printer.note(warningLine(legible(warning), language));
-      rows.push(row);
-      if (!json)
-        printer.result(flags.brief ? verdictLine(row) : describeFile(checked, language, printer.columns));
+      for (const warning of phrasesOf(row, row.warnings))
+        printer.note(warningLine(legible(phraseIn(warning, language)), language));
+      // Copying a row explains its anomalies, which cannot wait for the other files.
+      rows.push(json ? { ...row } : row);
+      if (!json) printer.result(flags.brief ? verdictLine(row) : headlineOf(checked, language));
+      if (!json && !flags.brief) printer.result(evidenceOf(checked, language, printer.columns));
       if (reporter.length > 0) cases.push(caseOf(checked, language));
       writeReport?.(checked);
     } catch (error) {

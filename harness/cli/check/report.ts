@@ -46,18 +46,27 @@ export function verdictLine({ file, valid }: CheckedFile['row']): string {
 }
 
 /** The verdict for a file and the evidence for it. */
-export function describeFile(given: CheckedFile, language: Language = 'en', columns = Infinity): string {
+export function describeFile(checked: CheckedFile, language: Language = 'en', columns = Infinity): string {
+  return headlineOf(checked, language) + evidenceOf(checked, language, columns);
+}
+
+/** Reads no anomaly, so it does not wait for their explanations. */
+export function headlineOf({ row }: CheckedFile, language: Language): string {
+  const { file, spec, operations, milliseconds, valid, gaps = [] } = row;
+  const name = `${file} (${spec}, ${sharedWords[language].operations(operations)}, ${milliseconds.toFixed(0)} ms)`;
+  const [gap] = valid === 'unknown' ? localized(gaps, language) : [];
+  return `${marked(valid, legible(gap === undefined ? name : `${name}: ${gap.text}`))}\n`;
+}
+
+export function evidenceOf(given: CheckedFile, language: Language, columns: number): string {
   const words = checkWords[language];
   const checked = { ...given, row: localized(given.row, language) };
-  const { file, spec, operations, milliseconds, valid, problem } = checked.row;
-  const name = `${file} (${spec}, ${sharedWords[language].operations(operations)}, ${milliseconds.toFixed(0)} ms)`;
-  const [gap] = valid === 'unknown' ? (checked.row.gaps ?? []) : [];
-  const headline = gap === undefined ? name : `${name}: ${gap.text}`;
+  const { problem } = checked.row;
   const reasons =
     problem === undefined
       ? reasonsOf(checked, language, columns)
       : [`  ${words.notChecked}:`, ...problem.explanation.split('\n').map((line) => `    ${line}`)];
-  return `${marked(valid, legible(headline))}\n${legible(reasons.join('\n'))}\n`;
+  return `${legible(reasons.join('\n'))}\n`;
 }
 
 /** How a table was read. Operations and statuses are listed only if they were renamed. */

@@ -233,6 +233,19 @@ describe('the cost of an explanation', () => {
     assert(none.anomaly.explanation.endsWith(caveat), none.anomaly.explanation);
   });
 
+  it('is spent on a core only for the earliest of several long keys', () => {
+    const calls = [...Array<string[]>(2100).fill(['get', '']), ['put', 'a'], ['append', 'b'], ['get', 'a']];
+    const ops = ['x', 'y'].flatMap((key) =>
+      calls.flatMap(([f, value]) =>
+        (['invoke', 'ok'] as const).map((type) => ({ process: 0, type, f: f!, key, value: value! })),
+      ),
+    );
+    const history = History.of(ops.map((op, index) => ({ ...op, index, timeNs: index })));
+    const [first, second] = linearizable(kv).check(history, unlimited).anomalies;
+    assert.match(first!.explanation, /^get a on x .* had to be .*; this conflicts with .*append/);
+    assert.match(second!.explanation, /^get a on y .* had to be "?ab"?\.$/);
+  });
+
   it('is low enough to explain a short history in full with no budget left', () => {
     const history = withCorruptedRead(
       registerHistory({ operations: 60, clients: 5, keys: 1, values: 5, seed: 2 }),
