@@ -6,7 +6,6 @@ import { fileURLToPath } from 'node:url';
 import { ignoreHangUpWithoutTerminal } from './hangUp.js';
 import { runProgram } from './program.js';
 
-/** Compiled together, since they share most of their sources. */
 const programs = {
   main: 'harness/cli/main.ts',
   checkMain: 'harness/cli/checkMain.ts',
@@ -37,7 +36,8 @@ async function compiledProgram(name) {
   const isCommand = name === 'main' || name === 'checkMain';
   // Scripts may read stderr, so what they get must not change after every edit.
   const isAnnounced = isatty(2) || (!existsSync(cacheIn(projectRoot)) && !process.argv.includes('--json'));
-  const entries = Object.values(programs);
+  // A replica has little time to start, so its small program is compiled with the worker that starts it.
+  const entries = isCommand ? [programs[name]] : [programs.workerMain, programs.replicaMain];
   const notice = isCommand && isAnnounced ? { onStart: sayCompiling } : {};
   const folder = await compiled({ entries, folders: sourceFolders, format: 'cjs', ...notice }).catch(
     async (error) => (await import('./installed.js')).exitIfNotInstalled(error),

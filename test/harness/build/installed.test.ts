@@ -24,8 +24,8 @@ describe('a fresh clone', () => {
     it(`says once that it compiles, unless JSON is asked for: ${flag}`, async () => {
       const cwd = await clone();
       await fs.ensureSymlink(await fs.realpath('node_modules/esbuild'), `${cwd}/node_modules/esbuild`);
-      for (const name of ['cli/main', 'cli/checkMain', 'workerMain', 'targets/custom/replicas/replicaMain'])
-        await fs.outputFile(`${cwd}/harness/${name}.ts`, 'console.log("started");');
+      // The clone lacks the other programs, so compiling them would fail.
+      await fs.outputFile(`${cwd}/harness/cli/main.ts`, 'console.log("started");');
       for (const expected of [notice, /^$/]) {
         const { stdout, stderr } = await $({ cwd })`${process.execPath} harness/cli/start.js jepsen ${flag}`;
         assert.equal(stdout, 'started\n');
