@@ -30,6 +30,8 @@ export interface Storage {
   readonly describeIn?: Language;
   /** Those with which the run was recorded. */
   readonly limits?: StorageLimits;
+  /** Leave the shrinking to a replay. */
+  readonly awaitsShrinking?: true;
 }
 
 /** Returns the folder. Throws HarnessError. */
@@ -37,7 +39,7 @@ export async function writeRunFolder(
   campaign: Campaign<System>,
   options: CampaignOptions,
   run: RecordedRun,
-  { out, spell = (command) => command, language = 'en', limits = usualLimits }: Storage,
+  { out, spell = (command) => command, language = 'en', limits = usualLimits, awaitsShrinking }: Storage,
 ): Promise<string> {
   const { history, scenario } = run;
   // A folder is read apart from its campaign, so it needs all the evidence itself.
@@ -52,7 +54,7 @@ export async function writeRunFolder(
   writeLines(paths.messages, run.messages);
   folder.writeStates(run.states);
   for (const [node, copy] of Object.entries(run.data ?? {})) writeDataFolder(join(paths.nodes, node), copy);
-  const stored = scenarioFileFor(run, options, paths.folder);
+  const stored = { ...scenarioFileFor(run, options, paths.folder), awaitsShrinking };
   writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
   const { entries } = campaign.settings;
   if (entries) writeAtomically(originalSchedulePath(paths.folder), `${JSON.stringify(entries, null, 2)}\n`);

@@ -59,7 +59,7 @@ export async function storeFirstFinding(
   if (!store || unrecorded.has(first?.kind ?? '') || signal?.aborted) return result;
   if (first === undefined) return storeUnknown(result, workers, options);
   const stored =
-    shrink && isRepeatable(first)
+    shrink && isRepeatable(first) && options.awaitsShrinking !== true
       ? await storeAndShrink(first, workers, options)
       : await storeSeed(first, 'unshrunk', workers, options).catch(
           warn(message('seed-not-stored', { seed: first.seed }), options),

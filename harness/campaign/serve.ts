@@ -10,11 +10,12 @@ import { stallKind, type Results } from '../contract/results.ts';
 import type { SimTrace, StorageLimits } from '../contract/trace.ts';
 import { sessionsFor } from '../verdict/sessions.ts';
 import { includesFailure, storedFailuresOf, type StoredFailure } from './stored/failures.ts';
-import type { Constraints } from './trials/reductions.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Constraints, Current } from './trials/reductions.ts';
 import { profileOf } from './trials/drawSeed.ts';
 import { planScenario } from './trials/planScenario.ts';
 import type { Scenario } from './trials/scenario.ts';
-import { shrink, shrinkHurried, type Attempt, type ShrinkBudget } from './trials/shrink.ts';
+import { shrinkerOf, type Attempt, type Candidate, type ShrinkBudget } from './trials/shrink.ts';
 import { shrinkTest, type PlayedTest } from './trials/shrinkTest.ts';
 import { signatureOf } from './trials/signature.ts';
 import type { Simulated } from '../simulator/simulation.ts';
@@ -52,7 +53,13 @@ export type Work =
       readonly seeds: readonly number[];
       readonly provenStalls?: readonly StallShape[];
     }
+  /** The result is a run, or a shrink that has only begun. The next two tasks then do the rest (shrinkInPool.ts). */
   | { readonly kind: 'shrink'; readonly seed: number }
+  | { readonly kind: 'attempt'; readonly seed: number; readonly goal: Goal; readonly candidate: Candidate }
+  | ({ readonly kind: 'record-shrunk'; readonly seed: number; readonly scenario: Scenario } & Pick<
+      BegunShrink,
+      'timedFailure'
+    >)
   | { readonly kind: 'record'; readonly seed: number }
   | { readonly kind: 'replay'; readonly scenario: Scenario };
 
@@ -78,6 +85,29 @@ export interface ServedTrial extends Trial {
   readonly seen?: RecordedRun;
 }
 
+/** What the attempts of one shrink need to know of the original run. */
+interface Goal {
+  readonly signature: ReturnType<typeof signatureOf>;
+  readonly ownCheckers: readonly string[];
+  readonly originalSteps: number;
+  readonly budget: ShrinkBudget;
+}
+
+interface ShrinkStart {
+  readonly goal: Goal;
+  readonly failing: Current;
+  readonly isStall: boolean;
+}
+
+/** Plain data, with which another process can go on. */
+export interface BegunShrink extends ShrinkStart {
+  readonly constraints: Omit<Constraints, 'entrances'>;
+  /** By size. */
+  readonly entrances: Readonly<Record<number, readonly NodeId[]>>;
+  /** The original's failure, if the program's output took time in that run. */
+  readonly timedFailure: StoredFailure | undefined;
+}
+
 /** Limits on one shrink, which keep it under about a minute. */
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 
@@ -91,7 +121,7 @@ const serverAttemptsMin = 60;
 const freeOutputTimings = 8;
 
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
-function costOf({ campaign, options }: SimSubject, { steps }: Simulated, { script }: Scenario): number {
+function costOf({ campaign, options }: SimSubject, steps: number, { script }: Scenario): number {
   if (campaign.target.isSimulatable) return steps;
   // So that a failure gets a few hundred attempts, since every step that is left is shown to a student.
   if (script.kind === 'search') return 500 + steps;
@@ -146,11 +176,16 @@ export function serveCampaign(
 async function performWork(
   subject: SimSubject,
   task: Task,
-): Promise<readonly ServedTrial[] | RecordedRun | Debugged> {
+): Promise<readonly ServedTrial[] | RecordedRun | BegunShrink | Attempt | Debugged> {
   if (task.kind === 'debug') return debugScenario(subject, task);
   if (task.kind === 'record') return recordNew(subject, task.seed, { attempts: 0, steps: 0 });
   if (task.kind === 'replay') return record(subject, task.scenario).catch(rethrowForFile);
   if (task.kind === 'shrink') return recordNew(subject, task.seed, shrinkBudget);
+  if (task.kind !== 'seeds') {
+    const { subject: sized } = await sizedFor(subject, task.seed);
+    if (task.kind === 'attempt') return attemptOn(sized, task.goal, task.candidate);
+    return recordFreely(sized, task.scenario, task.timedFailure, freeOutputTimings);
+  }
   let seen: RecordedRun | undefined;
   const noting: SimSubject = {
     ...subject,
@@ -185,17 +220,42 @@ function untracedRecording({ campaign }: SimSubject, plan: TrialPlan, simulated:
   return recordingOf(plan, withDrawnLoad(scenarioOf(simulated.history), drawn), simulated, new Trace());
 }
 
-/** Shrinks a seed and records it, with free output if the same failure shows that way. */
-async function recordNew(usual: SimSubject, seed: number, budget: ShrinkBudget): Promise<RecordedRun> {
+/** Shrinks a seed and records it. If its attempts are many and slow, this only begins, so that other workers can share them. */
+async function recordNew(
+  usual: SimSubject,
+  seed: number,
+  budget: ShrinkBudget,
+): Promise<RecordedRun | BegunShrink> {
   const { subject } = await sizedFor(usual, seed);
   const recorded = recordSeed(subject.campaign, seed);
-  const { plan } = recorded;
+  const { plan, drawn } = recorded;
   const original = await subject.simulate(plan);
-  const scenario = await shrinkRun(subject, recorded, original, budget);
   const [failure] = storedFailuresOf(trialOf(plan, original), original.history, ownCheckersOf(plan));
-  if (failure === undefined || original.timesOutput !== true) return record(subject, scenario);
-  // A seed that is stored whole keeps its timing.
-  const timings = budget.attempts === 0 ? 1 : freeOutputTimings;
+  const timedFailure = original.timesOutput === true ? failure : undefined;
+  if (budget.attempts === 0 || subject.campaign.target.isSimulatable || drawn.script.kind === 'test') {
+    const scenario = await shrinkRun(subject, recorded, original, budget);
+    // A seed that is stored whole keeps its timing.
+    return recordFreely(subject, scenario, timedFailure, budget.attempts === 0 ? 1 : freeOutputTimings);
+  }
+  const start = await startShrink(subject, recorded, original, budget);
+  const { entrances, ...constraints } = constraintsOf(subject.campaign, plan);
+  const smaller = constraints.sizes.filter((size) => size < drawn.nodes);
+  return {
+    ...start,
+    constraints,
+    entrances: Object.fromEntries(smaller.map((size) => [size, entrances(size)])),
+    timedFailure,
+  };
+}
+
+/** Records a scenario with free output, if `failure` shows that way in one of the timings. */
+async function recordFreely(
+  subject: SimSubject,
+  scenario: Scenario,
+  failure: StoredFailure | undefined,
+  timings: number,
+): Promise<RecordedRun> {
+  if (failure === undefined) return record(subject, scenario);
   for (let shift = 0; shift < timings; shift++) {
     const free = { ...scenario, hasFreeOutput: true, timing: scenario.timing + shift };
     const run = await unlessRefused(() => record(subject, free));
@@ -248,47 +308,64 @@ export async function shrinkSeed<Model extends System>(
 /** The same, for a caller that has run the seed's plan already. */
 export async function shrinkRun<Model extends System>(
   subject: SimSubject<Model>,
-  { drawn, plan, scenarioOf }: RecordedSeed<Model>,
+  recorded: RecordedSeed<Model>,
   original: Simulated,
   budget: ShrinkBudget,
 ): Promise<Scenario> {
-  const { campaign } = subject;
+  const { drawn, plan } = recorded;
+  const start = await startShrink(subject, recorded, original, budget);
+  if (drawn.script.kind === 'test') {
+    const attempts = Math.min(budget.attempts, testAttemptsMax);
+    return shrinkDirected(subject, start.failing.scenario, { plan, simulated: original }, attempts);
+  }
+  const shrinker = shrinkerOf(start, constraintsOf(subject.campaign, plan), budget);
+  return shrinker((candidate) => attemptOn(subject, start.goal, candidate));
+}
+
+async function startShrink<Model extends System>(
+  subject: SimSubject<Model>,
+  { drawn, plan, scenarioOf }: RecordedSeed<Model>,
+  original: Simulated,
+  budget: ShrinkBudget,
+): Promise<ShrinkStart> {
+  const { history, failure, steps: originalSteps } = original;
   const ownCheckers = ownCheckersOf(plan);
   const trial = trialOf(plan, original);
-  const wanted = signatureOf(trial, original.history, ownCheckers);
-  const attempt = async (scenario: Scenario, isHurried = false): Promise<Attempt> => {
-    const planned = planScenario(campaign, scenario);
-    const candidate = isHurried ? hurried(planned) : planned;
-    const simulated = await unlessRefused(() => subject.simulate(candidate));
-    if (simulated === undefined)
-      return { hasFailed: false, history: [], steps: costOf(subject, original, scenario) };
-    const { history, failure } = simulated;
-    const hasFailed = signatureOf(trialOf(candidate, simulated), history, ownCheckers) === wanted;
-    const hasServers = subject.options.system !== undefined && simulated.isNative === true;
-    const cost = costOf(subject, simulated, scenario);
-    const steps = hasServers ? Math.min(cost, budget.steps / serverAttemptsMin) : cost;
-    return { hasFailed, history, failedNs: failure?.timeNs, failedNode: failure?.node, steps };
-  };
-  const isStall = wanted === stallKind;
+  const goal = { signature: signatureOf(trial, history, ownCheckers), ownCheckers, originalSteps, budget };
+  const isStall = goal.signature === stallKind;
   const scripted = {
-    ...scenarioOf(original.history),
+    ...scenarioOf(history),
     ...(endsInEpilogue(trial, original)
       ? { demandsCatchUp: drawn.demandsCatchUp, asksEdgeCases: drawn.asksEdgeCases }
       : isStall && drawn.script.kind !== 'rounds' && { demandsProgress: true }),
   };
-  if (drawn.script.kind === 'test')
-    return shrinkDirected(
-      subject,
-      scripted,
-      { plan, simulated: original },
-      Math.min(budget.attempts, testAttemptsMax),
-    );
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
-  const reproduces = scripted.operations === null || (await attempt(scripted)).hasFailed;
+  const reproduces =
+    drawn.script.kind === 'test' ||
+    scripted.operations === null ||
+    (await attemptOn(subject, goal, { scenario: scripted, isHurried: false })).hasFailed;
   const scenario = reproduces ? scripted : withDrawnLoad(scripted, drawn);
-  const { history, failure } = original;
   const failing = { scenario, history, failedNs: failure?.timeNs, failedNode: failure?.node };
-  return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);
+  return { goal, failing, isStall };
+}
+
+async function attemptOn<Model extends System>(
+  subject: SimSubject<Model>,
+  { signature, ownCheckers, originalSteps, budget }: Goal,
+  { scenario, isHurried }: Candidate,
+): Promise<Attempt> {
+  const planned = planScenario(subject.campaign, scenario);
+  const plan = isHurried ? hurried(planned) : planned;
+  const simulated = await unlessRefused(() => subject.simulate(plan));
+  if (simulated === undefined)
+    return { hasFailed: false, history: [], steps: costOf(subject, originalSteps, scenario) };
+  const { history, failure } = simulated;
+  const hasFailed = signatureOf(trialOf(plan, simulated), history, ownCheckers) === signature;
+  const hasServers = subject.options.system !== undefined && simulated.isNative === true;
+  const cost = costOf(subject, simulated.steps, scenario);
+  const steps = hasServers ? Math.min(cost, budget.steps / serverAttemptsMin) : cost;
+  if (!hasFailed) return { hasFailed, history: [], steps };
+  return { hasFailed, history, failedNs: failure?.timeNs, failedNode: failure?.node, steps };
 }
 
 /** The same, for a directed test. */

@@ -1,6 +1,5 @@
 /** Runs a campaign: many seeds in virtual time, each checked like a real run. */
 import { randomInt } from 'node:crypto';
-import { availableParallelism } from 'node:os';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
@@ -46,8 +45,6 @@ export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   readonly budget?: number;
   /** The first seed; random by default. */
   readonly seed?: number;
-  /** Worker processes; one per core by default. */
-  readonly jobs?: number;
   /** Run only part `number` (from 1) of `of`. Needs `seed`. */
   readonly shard?: { readonly number: number; readonly of: number };
   /** Run the scenario of this run folder or file instead of seeds. For a folder of runs, call `replaySuite`. */
@@ -129,7 +126,7 @@ async function runCampaign(
   options: SimOptions,
   overdue: AbortSignal | undefined,
 ): Promise<SimResult> {
-  const { jobs = availableParallelism(), shard, stopsAtFailure } = options;
+  const { shard, stopsAtFailure } = options;
   const flags = workers.options;
   const range = shard === undefined ? all : seedsOfShard(all, shard);
   const tally = new Tally();
@@ -169,7 +166,7 @@ async function runCampaign(
   const provenStalls = selectsProgram(flags) && mayStallTwice ? stalls.shapes : undefined;
   const notes: Phrase[] = [...(workers.campaign.warnings ?? [])];
   try {
-    await workers.runSeeds(range, jobs, add, {
+    await workers.runSeeds(range, add, {
       enough: AbortSignal.any([enough.signal, spent.signal]),
       provenStalls,
       openingTests,

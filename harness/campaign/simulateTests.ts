@@ -1,14 +1,14 @@
 /** `sim --test`: directed tests and sweeps in virtual time. Each is a small campaign, whose seeds differ only in their timing. */
-import { availableParallelism } from 'node:os';
 import { Semaphore } from '../base/semaphore.ts';
 import { UsageError } from '../contract/exit.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { withCaveat, withFallback } from './fallback.ts';
-import { storeFirstFinding } from './findings.ts';
+import { storeFirstFinding, type FindingOptions } from './findings.ts';
 import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
+import type { Trial } from './trials/trial.ts';
 import { Workers } from './workers.ts';
 import { otherReleaseWarning, profileNameIn } from './trials/profileName.ts';
 import { directedProfile } from './trials/drawSeed.ts';
@@ -27,6 +27,13 @@ export interface ChosenTest {
   readonly options?: Partial<CampaignOptions>;
 }
 
+export interface TestsOptions extends SimOptions {
+  /** The tests with these titles run first, and are reported first. */
+  readonly firstTitles?: readonly string[];
+  /** The caller tells only the first failure in full. The others are stored whole, and shrunk when they are replayed. */
+  readonly shrinksOnlyFirst?: boolean;
+}
+
 interface FinishedTest {
   readonly result: SimResult;
   /** Those that ran it, in the guest that accepted it. */
@@ -41,7 +48,7 @@ const defaults = { seeds: 1, seed: 1 } as const;
  * if the signal aborted. `chosen` replaces the tests that `options.test` selects. Throws UsageError.
  */
 export async function simulateTests(
-  options: SimOptions,
+  options: TestsOptions,
   onResult: (result: TestResult, count: number, title: string) => void,
   chosen?: readonly ChosenTest[],
 ): Promise<number> {
@@ -59,18 +66,21 @@ export async function simulateTests(
     throw new UsageError(`--test defines its own operations and faults: omit ${unused ?? '--shard'}`);
   const otherRelease = otherReleaseWarning(options.profile);
   if (otherRelease !== undefined) options.onWarning?.(otherRelease);
-  const { seeds = defaults.seeds, jobs = availableParallelism(), signal } = options;
+  const { firstTitles = [], shrinksOnlyFirst, shrink, signal } = options;
   const first = chosen?.[0];
   return Workers.use(first ? optionsOf(first, options) : options, signal, async (workers) => {
-    const tests = chosen ?? workers.tests.map((test) => ({ test, title: test }));
-    await workers.pooled(tests.length * Math.max(seeds, first?.seeds ?? 0), jobs, async (pooled) => {
-      for (const [{ test, title }, running] of startTests(pooled, tests, jobs, options)) {
-        const finished = await running;
-        if (finished === undefined) continue;
-        const stored = await storeFirstFinding(finished.result, finished.workers, options);
-        onResult({ test, ...withCaveat(stored, finished.workers.fallback) }, tests.length, title);
-      }
-    });
+    const all: readonly ChosenTest[] = chosen ?? workers.tests.map((test) => ({ test, title: test }));
+    const rank = ({ title }: ChosenTest): number => (firstTitles.includes(title) ? 0 : 1);
+    const tests = all.toSorted((one, other) => rank(one) - rank(other));
+    let storing: FindingOptions = options;
+    for (const [{ test, title }, running] of startTests(workers, tests, options)) {
+      const finished = await running;
+      if (finished === undefined) continue;
+      const stored = await storeFirstFinding(finished.result, finished.workers, storing);
+      if (stored.valid === false && shrink && shrinksOnlyFirst)
+        storing = { ...options, awaitsShrinking: true };
+      onResult({ test, ...withCaveat(stored, finished.workers.fallback) }, tests.length, title);
+    }
     return tests.length;
   });
 }
@@ -83,7 +93,6 @@ function optionsOf(chosen: ChosenTest, common: SimOptions): SimOptions {
 function startTests(
   all: Workers,
   tests: readonly ChosenTest[],
-  jobs: number,
   options: SimOptions,
 ): ReadonlyMap<ChosenTest, Promise<FinishedTest | undefined>> {
   const startedMs = performance.now();
@@ -91,27 +100,33 @@ function startTests(
   let testsDone = 0;
   const runWith = async (workers: Workers, range: SeedRange): Promise<FinishedTest | undefined> => {
     const tally = new Tally();
-    await workers.runSeeds(range, jobs, (trial) => {
+    const settled = new AbortController();
+    const add = (trial: Trial): void => {
+      if (settled.signal.aborted) return;
       tally.add(trial);
       seedsDone++;
-    });
-    if (tally.seeds < range.count) return undefined;
+      // Only the first failure is shown. Whoever names a number of seeds wants to know how many fail.
+      if (trial.outcome === 'failed' && options.seeds === undefined) settled.abort();
+    };
+    await workers.runSeeds(range, add, { enough: settled.signal });
+    if (tally.seeds < range.count && !settled.signal.aborted) return undefined;
     options.onTestProgress?.(++testsDone, tests.length);
     return {
       result: simResultOf(tally.summary(), perMinute(seedsDone, startedMs), workers.options),
       workers,
     };
   };
+  const seedsOf = (chosen: ChosenTest): number => options.seeds ?? chosen.seeds ?? defaults.seeds;
   const run = async (chosen: ChosenTest): Promise<FinishedTest | undefined> => {
     const first = options.seed ?? chosen.seed ?? defaults.seed;
-    const range = { first, count: options.seeds ?? chosen.seeds ?? defaults.seeds };
+    const range = { first, count: seedsOf(chosen) };
     const own = chosen.options === undefined ? all : await all.reopened(optionsOf(chosen, options));
     return withFallback(
       () => runWith(own.forTest(chosen.test), range),
       async (feature) => runWith((await own.natively(feature)).forTest(chosen.test), range),
     );
   };
-  const turns = new Semaphore(jobs);
+  const turns = new Semaphore(all.countFor(tests.reduce((sum, test) => sum + seedsOf(test), 0)));
   const started = new Map(tests.map((test) => [test, turns.holding(1, () => run(test))]));
   // An error surfaces when its test's turn comes.
   for (const running of started.values()) running.catch(() => undefined);

@@ -1,7 +1,8 @@
-/** Manages the worker processes of a campaign from the parent process. */
+/** Manages the worker processes of a campaign from the parent process. Its seeds, tests and shrinking share one pool. */
 import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { resolve } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { functionNamed } from '../contract/functionName.ts';
 import { message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
@@ -14,15 +15,7 @@ import { watchdogReportIn } from '../guests/watchdog.ts';
 import { directedProfile, drawSeed, profileOf } from './trials/drawSeed.ts';
 import { planTrial, type Campaign } from './trials/trialPlan.ts';
 import type { StallShape, Trial } from './trials/trial.ts';
-import {
-  runInPool,
-  runTasks,
-  withPool,
-  WorkerLost,
-  type PoolOptions,
-  type PoolWork,
-  type WorkerPool,
-} from '../engine/workerPool.ts';
+import { runTasks, withPool, WorkerLost, type QueuedTask, type WorkerPool } from '../engine/workerPool.ts';
 import {
   campaignFor,
   campaignOf,
@@ -38,19 +31,20 @@ import type { SeedRange } from './result.ts';
 import type { RecordedRun, ServedTrial, Task, Work } from './serve.ts';
 import { onOtherSize, otherSizeOf } from './sizes.ts';
 import type { SeedNote } from './slowSeeds.ts';
-import type { OnNote } from '../engine/poolWorker.ts';
 import { TaskOrder } from './taskOrder.ts';
-import { withSoleWorker, type Perform } from './soleWorker.ts';
+import { shrinkInPool } from './shrinkInPool.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import { simRuntime } from '../simulator/abilities.ts';
 import { testsOf } from '../engine/applicableTests.ts';
 import { profileNameIn } from './trials/profileName.ts';
 
 type SeedsTask = Extract<Task, { kind: 'seeds' }>;
-type SeedsPool = WorkerPool<SeedsTask, readonly ServedTrial[]>;
+type OnSeedNote = (note: SeedNote) => void;
 
 /** Small enough for steady progress reports, large enough that workers rarely wait for the parent. */
 const seedsPerBatch = 8;
+/** A worker takes about as long to start as a batch of a model's seeds, or as this many runs of a program. */
+const programRunsPerWorker = 3;
 
 /** What the workers of a campaign run. */
 interface Subject {
@@ -64,11 +58,12 @@ interface Subject {
   readonly folder: string | undefined;
   /** After a fallback, the caveat that says so. */
   readonly fallback: Phrase | undefined;
-  readonly perform: Perform;
+  readonly pool: WorkerPool<Task, unknown>;
+  /** The size of the pool. */
+  readonly jobs: number;
+  readonly noteListeners: Set<OnSeedNote>;
   /** Failing runs that did not repeat. */
   readonly seen: RecordedRun[];
-  /** Without it, each call of `runSeeds` starts its own workers. */
-  readonly pool?: SeedsPool;
 }
 
 interface SeedsControl {
@@ -78,7 +73,7 @@ interface SeedsControl {
   readonly provenStalls?: ReadonlySet<StallShape> | undefined;
   /** Those of a seed are looked up when it is due, so they may be withdrawn until then. */
   readonly openingTests?: OpeningTests;
-  readonly onNote?: (note: SeedNote) => void;
+  readonly onNote?: OnSeedNote;
 }
 
 /** The program looped or allocated without end, so nothing of its run was recorded. */
@@ -105,7 +100,7 @@ export class Workers {
    * again with other workers. Throws UsageError or ProgramError.
    */
   static async use<T>(
-    given: Partial<CampaignOptions>,
+    given: Partial<CampaignOptions> & { readonly jobs?: number | undefined },
     signal: AbortSignal = new AbortController().signal,
     run: (workers: Workers) => Promise<T>,
   ): Promise<T> {
@@ -120,8 +115,14 @@ export class Workers {
         folder = await program.build(scratch, signal);
       }
       const subject = { campaign: { ...campaign, test: tests[0] }, options, tests, folder, fallback };
-      return withSoleWorker({ program: workerProgram(campaign) }, signal, (perform) =>
-        run(new Workers({ ...subject, given, perform, seen: [] }, signal)),
+      const { jobs = availableParallelism() } = given;
+      const noteListeners = new Set<OnSeedNote>();
+      const onNote = (note: unknown): void => noteListeners.forEach((listener) => listener(note as SeedNote));
+      return withPool(
+        { program: workerProgram(campaign), workers: jobs, onNote },
+        signal,
+        (pool: Subject['pool']) =>
+          run(new Workers({ ...subject, given, pool, jobs, noteListeners, seen: [] }, signal)),
       );
     };
     try {
@@ -175,12 +176,16 @@ export class Workers {
     return this.reopened(this.subject.given, message('fell-back', { feature }));
   }
 
-  /** The workers that `run` gets share one pool for all their seeds, of which there are `count`. */
-  pooled(count: number, jobs: number, run: (workers: Workers) => Promise<void>): Promise<void> {
-    const { subject, signal } = this;
-    return withPool(this.poolFor(count, jobs), signal, (pool: SeedsPool) =>
-      run(new Workers({ ...subject, pool }, signal)),
-    );
+  /** How many workers are worth starting for this many runs. */
+  countFor(runs: number): number {
+    const each = this.isCheap ? seedsPerBatch : programRunsPerWorker;
+    return Math.min(this.subject.jobs, Math.ceil(runs / each));
+  }
+
+  /** No user's code runs, so a run takes milliseconds and cannot crash its worker. */
+  private get isCheap(): boolean {
+    const { target, test } = this.campaign;
+    return target.isSimulatable === true && functionNamed(test) === undefined;
   }
 
   get name(): string {
@@ -190,37 +195,40 @@ export class Workers {
   /** Runs the seeds of the campaign, or of one test. Trials are reported in order, so that nothing depends on `jobs`. */
   async runSeeds(
     range: SeedRange,
-    jobs: number,
     onTrial: (trial: Trial) => void,
     { enough, provenStalls, openingTests = new Map(), onNote }: SeedsControl = {},
   ): Promise<void> {
-    const { campaign, options, folder, pool } = this.subject;
-    const signal = enough === undefined ? this.signal : AbortSignal.any([this.signal, enough]);
+    const { options, folder, pool, noteListeners } = this.subject;
+    // After an error, the other seeds must not keep the workers from what comes next.
+    const ended = new AbortController();
     // A program can crash its worker, which must lose only the seed that it was running.
-    const size =
-      campaign.target.isSimulatable && functionNamed(campaign.test) === undefined ? seedsPerBatch : 1;
+    const size = this.isCheap ? seedsPerBatch : 1;
     const order = new TaskOrder<SeedsTask, readonly Trial[]>((trials) => trials.forEach(onTrial));
     const marked = (trial: Trial, { options: { test } }: SeedsTask): Trial =>
       test === undefined || test === options.test ? trial : asOpeningTest(trial, test);
-    const work: PoolWork<SeedsTask, readonly ServedTrial[]> = {
-      ...this.poolFor(range.count + [...openingTests.values()].flat().length, jobs),
-      tasks: order.noting(batchesOf({ options, folder }, range, size, { provenStalls, openingTests })),
-      onNote: onNote as OnNote | undefined,
-      signal,
-      onResult: (trials, task) =>
-        order.add(
-          task,
-          trials.map((trial) => marked(this.keepingRun(trial), task)),
-        ),
-      resultOnCrash: ({ seeds: [seed = 0], options: { test } }, stderr) => {
-        const trial = (test === undefined ? this : this.forTest(test)).runawayTrial(seed, stderr);
-        return trial && [trial];
-      },
-    };
-    await (pool === undefined ? runInPool(work) : runTasks(pool, work));
+    if (onNote !== undefined) noteListeners.add(onNote);
+    try {
+      await runTasks(pool as WorkerPool<SeedsTask, readonly ServedTrial[]>, {
+        workers: this.countFor(range.count + [...openingTests.values()].flat().length),
+        tasks: order.noting(batchesOf({ options, folder }, range, size, { provenStalls, openingTests })),
+        signal: AbortSignal.any([this.signal, ended.signal, ...(enough ? [enough] : [])]),
+        onResult: (trials, task) =>
+          order.add(
+            task,
+            trials.map((trial) => marked(this.keepingRun(trial), task)),
+          ),
+        resultOnCrash: ({ seeds: [seed = 0], options: { test } }, stderr) => {
+          const trial = (test === undefined ? this : this.forTest(test)).runawayTrial(seed, stderr);
+          return trial && [trial];
+        },
+      });
+    } finally {
+      ended.abort();
+      if (onNote !== undefined) noteListeners.delete(onNote);
+    }
   }
 
-  /** Runs one seed in the worker that records. Returns no trial if the campaign was stopped. */
+  /** Runs one seed by itself. Returns no trial if the campaign was stopped. */
   async runSeed(seed: number): Promise<readonly Trial[]> {
     try {
       const trials = await this.perform<readonly ServedTrial[]>({ kind: 'seeds', seeds: [seed] }, seed);
@@ -243,30 +251,40 @@ export class Workers {
   }
 
   /** Undefined if the campaign was stopped. Rejects with RunawayProgram. */
-  record(work: Exclude<Work, { kind: 'seeds' }>): Promise<RecordedRun | undefined> {
+  record(work: Extract<Work, { kind: 'shrink' | 'record' | 'replay' }>): Promise<RecordedRun | undefined> {
+    if (work.kind === 'shrink')
+      return this.settled(work.seed, () =>
+        shrinkInPool(work.seed, (part) => this.queue(part), this.subject.jobs),
+      );
     return this.perform(work, work.kind === 'replay' ? work.scenario.seed : work.seed);
   }
 
   /** Runs in a worker of its own, which gets the user's standard streams. Undefined if the campaign was stopped. */
   debug(work: DebugWork, onStart: () => void): Promise<Debugged | undefined> {
-    const pool = { program: workerProgram(this.campaign), sharesStdio: true, onNote: onStart };
-    return withSoleWorker(pool, this.signal, (perform) =>
-      new Workers({ ...this.subject, perform }, this.signal).perform<Debugged>(work, work.scenario.seed),
+    const own = { program: workerProgram(this.campaign), workers: 1, sharesStdio: true, onNote: onStart };
+    return withPool(own, this.signal, (pool: Subject['pool']) =>
+      new Workers({ ...this.subject, pool }, this.signal).perform<Debugged>(work, work.scenario.seed),
     );
   }
 
-  private poolFor(seeds: number, jobs: number): PoolOptions {
-    return {
-      program: workerProgram(this.campaign),
-      workers: Math.min(jobs, Math.ceil(seeds / seedsPerBatch)),
-    };
+  private queue<Result>(work: Work | DebugWork): QueuedTask<Result> {
+    const { options, folder, pool } = this.subject;
+    return pool.add({ ...work, options, folder }) as QueuedTask<Result>;
   }
 
-  private async perform<Result>(work: Work | DebugWork, seed: number): Promise<Result | undefined> {
-    const { options, folder, perform } = this.subject;
+  private perform<Result>(work: Work | DebugWork, seed: number): Promise<Result | undefined> {
+    return this.settled(seed, () => this.queue<Result>(work).result());
+  }
+
+  /** Undefined if the campaign was stopped. Rejects with a task's own error, with RunawayProgram, WorkerLost or Disturbed. */
+  private async settled<Result>(seed: number, work: () => Promise<Result>): Promise<Result | undefined> {
     try {
-      return await perform<Result>({ ...work, options, folder });
+      this.signal.throwIfAborted();
+      return await work();
     } catch (error) {
+      // A signal to the process group also ends the worker, and its end may be noticed first.
+      await nextTurn();
+      if (this.signal.aborted) return undefined;
       const trial = error instanceof WorkerLost ? this.runawayTrial(seed, error.stderr) : undefined;
       throw trial === undefined ? error : new RunawayProgram(trial);
     }

@@ -32,6 +32,8 @@ import { retry, runUntilFound } from './retries.ts';
 import { replaySummary } from './summary.ts';
 
 export interface ReplayOptions extends FindingOptions, Replacement, Pick<CampaignOptions, 'isolation'> {
+  /** Worker processes; one per core by default. */
+  readonly jobs?: number;
   /** Replay only the scenario, even if it passes. */
   readonly exact?: boolean;
   /** Called if the scenario did not show its failure, before the other runs start. */
@@ -42,7 +44,7 @@ export interface ReplayOptions extends FindingOptions, Replacement, Pick<Campaig
 export async function replayScenario(path: string, options: ReplayOptions): Promise<SimResult> {
   const stored = openReplay(path, options);
   const { scenario, flags } = stored;
-  return Workers.use(flags, options.signal, async (workers) => {
+  return Workers.use({ ...flags, jobs: options.jobs }, options.signal, async (workers) => {
     if (scenario.script.kind === 'session') return replayPlayground(path, stored, workers, options);
     if (selectsProgram(flags)) requireSameWorkload(stored, workers);
     requireValidOperations(stored, workers);
@@ -142,7 +144,13 @@ async function replayFailure(
     },
   };
   const failing = reportedRun(stages);
-  return failing === undefined ? result : storeFailure(result, { ...failing, repro }, workers, options);
+  if (failing === undefined) return result;
+  if (stored.awaitsShrinking && exact.found !== undefined && options.shrink && !options.exact) {
+    // The scenario is that of its seed.
+    const shrunk = await storeFirstFinding(result, workers, options);
+    if (shrunk.failures[0]!.folder !== undefined) return withRepro(shrunk, repro);
+  }
+  return storeFailure(result, { ...failing, repro }, workers, options);
 }
 
 async function storeFailure(

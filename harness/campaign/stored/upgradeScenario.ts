@@ -31,6 +31,8 @@ export interface ScenarioFile {
   /** The workload of its operations. The options leave that to the program, unless the user chose it. */
   readonly workload?: string;
   readonly failure?: StoredFailure;
+  /** It was stored whole to save time, so its replay shrinks it. */
+  readonly awaitsShrinking?: true;
   readonly scenario: Scenario;
 }
 

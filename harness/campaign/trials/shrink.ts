@@ -34,6 +34,13 @@ export interface Attempt extends Omit<Current, 'scenario'> {
   readonly steps: number;
 }
 
+/** What an attempt runs. */
+export interface Candidate {
+  readonly scenario: Scenario;
+  /** It gives up early on a stall. */
+  readonly isHurried: boolean;
+}
+
 export interface ShrinkBudget {
   readonly attempts: number;
   readonly steps: number;
@@ -184,6 +191,21 @@ export async function shrinkHurried(
     if ((await attempt(scenario, false)).hasFailed) return scenario;
   }
   return failing.scenario;
+}
+
+/** The shrink that suits the failure, as a function of its attempts. */
+export function shrinkerOf(
+  { failing, isStall }: { readonly failing: Current; readonly isStall: boolean },
+  constraints: Constraints,
+  budget: ShrinkBudget,
+): (attempt: (candidate: Candidate) => Promise<Attempt>) => Promise<Scenario> {
+  return (attempt) =>
+    (isStall ? shrinkHurried : shrink)(
+      failing,
+      constraints,
+      (scenario: Scenario, isHurried = false) => attempt({ scenario, isHurried }),
+      budget,
+    );
 }
 
 function reductionsOf({ script }: Scenario): readonly Reduction[] {

@@ -15,6 +15,7 @@ import { spelled } from '../spelling.ts';
 import { clearStatus, print, printNote } from '../terminal.ts';
 import { TestVerdicts, type EndedTest } from '../testVerdicts.ts';
 import { commandLine, reportLine, warningLine } from '../words.ts';
+import { failedBefore, rememberFailed } from './failedBefore.ts';
 import {
   campaignJson,
   diagnosisLines,
@@ -37,8 +38,15 @@ export async function printTests(
   const cases: Case[] = [];
   // These are about the program and not about a test, so they are printed once, at the end.
   const general = new Set<string>();
+  // Scripts get every failure in full, and always in the same order.
+  const isForPeople = !json && reporter.length === 0;
+  const remembers = isForPeople && options.test === 'all' && options.store !== false;
+  const firstTitles = remembers ? failedBefore(options) : [];
+  const failed = new Set(firstTitles);
   const onResult = (result: TestResult, _count: number, name: string): void => {
     clearStatus();
+    if (result.valid === false) failed.add(name);
+    else failed.delete(name);
     const ended = endedTest(name, localized(result, language), language);
     for (const caveat of result.coded ?? [])
       if (generalCaveats.has(caveat.code))
@@ -50,7 +58,12 @@ export async function printTests(
     cases.push(caseOfText(name, result.valid, secondsOf(result), whole.join('\n')));
   };
   const { tests, notes } = await selfCheckFor(options);
-  const count = await simulateTests(options, onResult, tests);
+  const count = await simulateTests(
+    { ...options, firstTitles, shrinksOnlyFirst: isForPeople },
+    onResult,
+    tests,
+  );
+  if (remembers) rememberFailed(options, failed);
   const { text, exitCode } = verdicts.overall(count);
   if (!json && (count > 1 || exitCode === exitCodes.interrupted)) print(text);
   if (!json) for (const line of general) print(`  ${line}`);

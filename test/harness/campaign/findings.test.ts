@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { campaignSummary } from '../../../harness/cli/sim/summary.ts';
 import { storeFirstFinding } from '../../../harness/campaign/findings.ts';
 import { simResultOf, summaryOf, type SimResult } from '../../../harness/campaign/result.ts';
 import { simulate } from '../../../harness/campaign/simulate.ts';
+import { readScenario } from '../../../harness/campaign/stored/scenarioFile.ts';
 import { Workers } from '../../../harness/campaign/workers.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { english } from '../../english.ts';
@@ -41,6 +42,37 @@ describe('the first failure of a campaign', function () {
 
   it('leaves only its shrunk run', async () => {
     assertOneReport(await simulate({ ...campaign, shrink: true, out: out() }), 'shrunk');
+  });
+
+  it('is shrunk to the same scenario on any number of workers', async () => {
+    const maelstrom = join(out(), 'echo.cjs');
+    writeFileSync(
+      maelstrom,
+      `let count = 0;
+      require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
+        const { src, dest, body } = JSON.parse(line);
+        if (body.type === 'echo' && ++count === 4) process.exit(1);
+        const reply = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: body.echo };
+        console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+      });`,
+    );
+    const flags = {
+      maelstrom,
+      workload: 'echo',
+      seed: 1,
+      seeds: 1,
+      timeLimit: 2,
+      rate: 20,
+      nodes: 1,
+      faults: 'none',
+    };
+    const shrunkOn = async (jobs: number): Promise<unknown> => {
+      const [found] = (await simulate({ ...flags, jobs, shrink: true, out: join(out(), 'runs') })).failures;
+      const { scenario, hash } = readScenario(found!.folder!);
+      assert.ok(found!.shrunk !== undefined && scenario.timeLimitMs < 2000, JSON.stringify(scenario));
+      return { scenario, hash };
+    };
+    assert.deepEqual(await shrunkOn(2), await shrunkOn(1));
   });
 
   it('is announced in rounds if it has them', async () => {

@@ -30,6 +30,19 @@ describe('all directed tests in virtual time', () => {
     );
   });
 
+  it('end at their first failing seed, on any number of workers, unless the user names a number', async () => {
+    const chosen = [{ test: 'forgets-after-kill', title: 'forgets', seeds: 20 }];
+    const counts: (readonly number[])[] = [];
+    const count = ({ seeds, failures }: TestResult): unknown => counts.push([seeds, failures.length]);
+    for (const flags of [{ jobs: 1 }, { jobs: 2 }, { jobs: 1, seeds: 3 }])
+      await simulateTests({ model: 'quorum', bug: 'ack-before-write', ...flags }, count, chosen);
+    assert.deepEqual(counts, [
+      [1, 1],
+      [1, 1],
+      [3, 3],
+    ]);
+  });
+
   itLong('fall back one by one', async function () {
     needs(this, await missingFor());
     this.timeout(240_000);

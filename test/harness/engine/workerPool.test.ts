@@ -35,6 +35,23 @@ describe('a pool of workers', () => {
     assert.equal(await queued.result(), 'ba');
   });
 
+  it('drops tasks that wait or hang, and goes on with the others', async () => {
+    const settled = new AbortController();
+    const dropped = ['hang', 'a'].map((task) => pool.add(task, settled.signal).result());
+    const kept = pool.add('b').result();
+    settled.abort();
+    for (const result of dropped) await assert.rejects(result, { name: 'AbortError' });
+    assert.equal(await kept, 'b');
+  });
+
+  it('keeps the worker of a dropped task that ends soon', async () => {
+    const settled = new AbortController();
+    const dropped = pool.add('a', settled.signal).result();
+    settled.abort();
+    await assert.rejects(dropped, { name: 'AbortError' });
+    assert.equal(await pool.add('b').result(), 'ab');
+  });
+
   it('reports what a dead worker printed, and replaces it', async () => {
     await assert.rejects(pool.add('die').result(), { stderr: 'last words' });
     assert.equal(await pool.add('a').result(), 'a');

@@ -1,6 +1,7 @@
 /** `sim --test`. */
 import assert from 'node:assert/strict';
 import { release } from '../../../../harness/build/release.ts';
+import { readScenario } from '../../../../harness/campaign/stored/scenarioFile.ts';
 import { applicableTests } from '../../../../harness/engine/applicableTests.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { runCommand } from '../../../command.ts';
@@ -45,6 +46,28 @@ describe('directed tests in virtual time', () => {
     );
     const replayed = await sim('--replay', failures[0]?.folder ?? '', '--json');
     assert.deepEqual([replayed.code, (JSON.parse(replayed.stdout) as Printed).hash], [1, hash]);
+  });
+
+  it('start with those that failed last time, and leave the shrinking of later failures to a replay', async () => {
+    const args = ['--model', 'quorum', '--bug', 'ack-before-write', '--test', 'all', '--jobs', '1'];
+    const verdictsIn = (text: string): readonly string[] => text.match(/^[✓✗] [a-z-]+ (passed|failed)/gm)!;
+    const first = verdictsIn((await sim(...args)).stdout);
+    const { stdout } = await sim(...args);
+    const failed = first.filter((line) => line.endsWith('failed'));
+    assert.notDeepEqual(verdictsIn(stdout), first);
+    assert.deepEqual(verdictsIn(stdout), [...failed, ...first.filter((line) => !failed.includes(line))]);
+
+    const awaitsShrinking = (run: string): boolean => readScenario(run).awaitsShrinking === true;
+    const [told, later] = Array.from(stdout.matchAll(/--replay (\S+)/g), ([, run]) => run!);
+    assert.deepEqual([told!, later!].map(awaitsShrinking), [false, true]);
+    const [replayed] = (JSON.parse((await sim('--replay', later!, '--json')).stdout) as Printed).failures;
+    const { scenario, options } = readScenario(replayed!.folder);
+    const alone = await sim(...args.slice(0, 4), '--test', options.test!, '--json');
+    assert.deepEqual(
+      scenario,
+      readScenario((JSON.parse(alone.stdout) as Printed).failures[0]!.folder).scenario,
+    );
+    assert.equal(awaitsShrinking(replayed!.folder), false);
   });
 
   itLong("sweep a program's messages", async () => {

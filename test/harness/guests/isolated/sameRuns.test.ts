@@ -17,10 +17,10 @@ const isolation = whyNoSandbox() === null ? 'sandbox' : 'process';
 /** The hash of a run covers its history. */
 async function trialsOf(options: Partial<CampaignOptions>, tests: readonly string[]): Promise<unknown[]> {
   const trials: unknown[] = [];
-  await Workers.use({ ...options, timeLimit: 1 }, undefined, async (workers) => {
+  await Workers.use({ ...options, timeLimit: 1, jobs: 1 }, undefined, async (workers) => {
     const onTrial = (trial: unknown): unknown => trials.push(trial);
-    if (tests.length === 0) await workers.runSeeds({ first: 1, count: 2 }, 1, onTrial);
-    for (const test of tests) await workers.forTest(test).runSeeds({ first: 1, count: 1 }, 1, onTrial);
+    if (tests.length === 0) await workers.runSeeds({ first: 1, count: 2 }, onTrial);
+    for (const test of tests) await workers.forTest(test).runSeeds({ first: 1, count: 1 }, onTrial);
   });
   return trials;
 }
