@@ -12,7 +12,7 @@ import { proxy } from './proxy/model.ts';
 import { raft } from './raft/model.ts';
 import { timeoutsFor } from './proxy/options.ts';
 
-export { plantableBugs } from './kernel/processConfig.ts';
+export { plantableBugs, protocolBugs } from './kernel/processConfig.ts';
 
 /**
  * Erases a model's protocol type. This is sound as long as a model's requests, statuses and records are passed back

@@ -24,6 +24,7 @@ import { withEarlierRefusalsMarked } from './earlierRefusals.ts';
 import { locate } from './locate.ts';
 import type { InputOptions } from './options.ts';
 import { runOf, type StoredRun } from './storedRun.ts';
+import { upgradeOwnFaults } from '../store/upgrade.ts';
 
 export interface Source {
   /** The path that the caller passed. */
@@ -72,7 +73,9 @@ export function readRecording(source: Source, { reading, mapping, sort }: InputO
   const { file, format, config, onBytes } = source;
   const stored = readHistoryFile(file, format, reading, { mapping, sort, onBytes });
   const history =
-    config === undefined ? stored.history : withEarlierRefusalsMarked(stored.history, file, config);
+    config === undefined
+      ? stored.history
+      : withEarlierRefusalsMarked(upgradeOwnFaults(stored.history, config), file, config);
   const recording = { ...stored, history, source };
   // If the results are in an ignored column, every read would seem to have returned null.
   const read =

@@ -11,6 +11,7 @@ import { bodyTemplate, pathTemplate, type Fields, type Lookup, type Template } f
 import { completedSteps } from './transactionResult.ts';
 import type { Action, ActionKind, Service } from '../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../contract/apiProfile.ts';
+import { longValue, withShortValues } from './longValues.ts';
 
 /** Marks a response that lacks the expected result. */
 export const malformed = Symbol('malformed');
@@ -48,7 +49,7 @@ export function toWire(
 ): WireRequest {
   const operation = operationOf(profile, action.kind);
   const { path, body } = templatesOf(operation);
-  const fields: Fields = profile.hasStringValues === true ? withStringValues(action) : action;
+  const fields: Fields = profile.hasStringValues === true ? withStringValues(action, profile) : action;
   const lookup: Lookup = (name) => {
     if (name.startsWith('context.')) {
       const context = name.slice('context.'.length);
@@ -86,10 +87,12 @@ export function withField(request: WireRequest, name: string, value: string): Wi
 /** The fields of actions that a program stores without interpreting them, unlike amounts and offsets. */
 export const valueFields: readonly string[] = ['value', 'from', 'to', 'element', 'message', 'owner'];
 
-function withStringValues(action: Fields): Fields {
+function withStringValues(action: Fields, { valueBytes }: ApiProfile): Fields {
+  const text = (value: number): string =>
+    valueBytes === undefined ? String(value) : longValue(value, valueBytes);
   const quoted = ([name, value]: [string, Json]): [string, Json] => [
     name,
-    typeof value === 'number' && valueFields.includes(name) ? String(value) : value,
+    typeof value === 'number' && valueFields.includes(name) ? text(value) : value,
   ];
   return Object.fromEntries(Object.entries(action).map(quoted));
 }
@@ -117,8 +120,9 @@ function templatesOf(operation: ApiOperation): Templates {
 }
 
 /** Extracts the result from a successful response. An action without a result yields null, or true for a sale. */
-export function resultOf(profile: ApiProfile, action: Action, body: Json): Json | typeof malformed {
+export function resultOf(profile: ApiProfile, action: Action, sent: Json): Json | typeof malformed {
   const { result, siblings } = operationOf(profile, action.kind);
+  const body = profile.valueBytes === undefined ? sent : withShortValues(sent, profile.valueBytes);
   if (result === undefined) return action.kind === 'sell' ? true : null;
   const found = at(body, result, keyOf(action));
   if (found !== undefined)

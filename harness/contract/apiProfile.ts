@@ -117,6 +117,8 @@ export interface ApiProfile {
   readonly asksGivenNode?: boolean;
   /** Written values are sent as JSON strings. */
   readonly hasStringValues?: boolean;
+  /** The length of those strings, if it is set (client/longValues.ts). */
+  readonly valueBytes?: number;
   /** Clients send updates only to the first node. */
   readonly writesAtFirst?: boolean;
   /** Counters must not be decremented. */

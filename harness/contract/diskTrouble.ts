@@ -1,6 +1,12 @@
 /** What a failing disk does to a node, in either runtime (faults/badDisks.ts). While it has any of these, the node may stop. */
 import { fieldsOf, type Json } from '../base/json.ts';
 
+export const badDiskFaults = ['disk-error', 'disk-full', 'corrupt'] as const;
+
+export function isBadDisk(fault: string): boolean {
+  return badDiskFaults.some((name) => name === fault);
+}
+
 export const failingCalls = ['sync', 'write', 'read'] as const;
 export type FailingCall = (typeof failingCalls)[number];
 

@@ -114,3 +114,31 @@ function placementsOf(
   const majority = anyOf(Math.floor(nodes.length / 2) + 1, nodes);
   return [{ read: majority, write: majority, copies: majority }];
 }
+
+/** The nodes whose disks may fail. */
+export interface Expendable {
+  readonly nodes: readonly NodeId[];
+  /** Whether it is stated that every acknowledged write is also on another disk. */
+  readonly haveCopies: boolean;
+}
+
+/** A minority of the first role, without which the others must serve. If no node can be spared, or that is unknown, the first ones. */
+export function expendableNodes(
+  system: Declared,
+  options: OptionValues,
+  description: { readonly service: ServiceDemand; readonly roster: Roster },
+): Expendable {
+  const { nodes: all, roles } = description.roster;
+  const candidates = Object.values(roles).find((one) => one.length > 0) ?? all;
+  const minority = Math.max(1, Math.floor((candidates.length - 1) / 2));
+  const spared: NodeId[] = [];
+  for (const node of candidates) {
+    const others = all.filter((other) => other !== node && !spared.includes(other));
+    if (spared.length < minority && whyNoProgress(description, others) === undefined) spared.push(node);
+  }
+  const nodes = spared.length > 0 ? spared : candidates.slice(0, minority);
+  const placements = placementsOf(system, options, all);
+  const isCopied = ({ copies }: Redundancy): boolean =>
+    copies?.some(({ count, of }) => count > of.filter((node) => nodes.includes(node)).length) === true;
+  return { nodes, haveCopies: spared.length > 0 && placements.every(isCopied) };
+}

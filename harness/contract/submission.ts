@@ -23,6 +23,7 @@ export interface Manifest {
   readonly durable?: boolean;
   readonly survivesPowerLoss?: boolean;
   readonly survivesDiskFaults?: boolean;
+  readonly syncsFolders?: boolean;
   readonly survivesClockSkew?: boolean;
   readonly deduplicates?: boolean;
   /** Whether the network may deliver a UDP datagram twice. */
@@ -105,6 +106,7 @@ export interface ApiOverrides {
   readonly profile?: string;
   /** `string` sends written values as JSON strings. */
   readonly values?: 'number' | 'string';
+  readonly valueBytes?: number;
   /** `leader` sends updates only to the first node. */
   readonly writes?: 'any' | 'leader';
   readonly operations?: Readonly<Record<string, OperationOverride | null>>;

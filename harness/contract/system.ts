@@ -66,7 +66,7 @@ export interface BugNeeds {
   /** The values of each option under which it acts. The first is set if the default is not among them. */
   readonly options?: Readonly<Record<string, readonly string[]>>;
   readonly workload?: string;
-  readonly fault?: 'crashes' | 'members';
+  readonly fault?: 'crashes' | 'members' | 'disk-error' | 'corrupt';
   /** A request that only a person sends. */
   readonly request?: string;
   /** Replace defaults under which a run would hardly show the bug, unless the user or a seed chooses one of them. */

@@ -12,6 +12,7 @@ import { leadershipOf, serviceDemandOf, type Leadership, type ServiceDemand } fr
 import { rosterOf, type Roster } from './roster.ts';
 import { claimsClockSkew } from './submission.ts';
 import type { FaultKind, System } from './system.ts';
+import { isBadDisk } from './diskTrouble.ts';
 
 /** What the data of a user's program outlasts. */
 export type Durability = 'nothing' | 'crashes' | 'power-loss';
@@ -91,12 +92,15 @@ function claimIn(definition: Definition, config: SystemConfig): Claim {
   return isStated ? claim : { ...claim, converges: { ...converges, isIntervalAssumed: true } };
 }
 
-/** A program has to survive skewed clocks only if its manifest says so, or a flag, a test or a statement has asked for them. */
-function survivedIn(
-  definition: Definition,
-  { options, faults = [], submission, maelstrom }: DescribedConfig,
-): readonly FaultKind[] | undefined {
+/**
+ * A program has to survive skewed clocks only if its manifest says so, or a flag, a test or a statement has asked for them. A reference
+ * model that syncs survives failing disks too, but gets them only on request.
+ */
+function survivedIn(definition: Definition, config: DescribedConfig): readonly FaultKind[] | undefined {
+  const { options, faults = [], submission, maelstrom } = config;
   const kinds = definition.survives?.(options) ?? (maelstrom && maelstromSurvives(maelstrom));
+  if (testsReferenceModel(config) && kinds?.includes('disks') && faults.some(isBadDisk))
+    return [...kinds, 'bad-disks'];
   if (submission === undefined || faults.includes('clock')) return kinds;
   return claimsClockSkew(submission.manifest) ? kinds : kinds?.filter((kind) => kind !== 'clocks');
 }

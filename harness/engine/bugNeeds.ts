@@ -99,14 +99,20 @@ function neededFaults(
   { isCampaign, given }: Circumstances,
 ): Settings {
   if (needs.fault === undefined) return {};
-  const wanted = needs.fault === 'crashes' ? faultsOf('crashes', 'disks') : faultsOf('members');
+  const isOfDisk = needs.fault !== 'crashes' && needs.fault !== 'members';
+  const kinds = needs.fault === 'crashes' ? (['crashes', 'disks'] as const) : (['members'] as const);
+  const wanted = isOfDisk ? [needs.fault] : faultsOf(...kinds);
   // A message can trigger a crash.
   const isEnough = (fault: string): boolean =>
-    fault === 'all' || wanted.includes(fault) || (fault === messageFault && needs.fault === 'crashes');
+    (fault === 'all' && !isOfDisk) ||
+    wanted.includes(fault) ||
+    (fault === messageFault && needs.fault === 'crashes');
   const chosen = namedFaults(settings) ?? given;
   if (chosen !== undefined && !chosen.faults.some(isEnough))
     throw cannotAct(bug, chosen.flag, `one of the faults ${wanted.join(', ')}`);
-  const isOpen = !isCampaign && (settings.faults ?? settings.schedule ?? settings.test) === undefined;
+  // No profile of a reference model's rotation has a failing disk.
+  const isDrawn = isCampaign && (!isOfDisk || given !== undefined);
+  const isOpen = !isDrawn && (settings.faults ?? settings.schedule ?? settings.test) === undefined;
   const {
     faultInterval,
     timeLimit: timeLimitSeconds = runDefaults.timeLimitSeconds,

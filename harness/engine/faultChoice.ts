@@ -13,6 +13,7 @@ import { faultsSurvived } from '../faults/survival.ts';
 import { Unsupported } from '../guests/machine.ts';
 import type { RunPlan } from '../targets/systemUnderTest.ts';
 import { choose } from '../text/choice.ts';
+import { meantFault } from '../contract/ownFaultName.ts';
 
 /** The part of a `SystemUnderTest` that faults depend on. */
 export interface FaultTarget extends Placement {
@@ -92,7 +93,8 @@ export function chooseFaults(
   if (text === undefined) return model.faultsDefault ?? usual.filter((fault) => applicable.includes(fault));
   if (text === 'none') return [];
   if (text === 'all') return known.map(({ name }) => name).filter((name) => applicable.includes(name));
-  return [...new Set(text.split(',').map((name) => choose('fault', known, name.trim()).name))];
+  const names = text.split(',').map((name) => meantFault(name.trim(), model.customFaults));
+  return [...new Set(names.map((name) => choose('fault', known, name).name))];
 }
 
 /** Throws UsageError. `name` is how the user knows the target. */

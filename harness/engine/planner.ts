@@ -36,7 +36,7 @@ import { drawSituations } from '../run/situations/draw.ts';
 import { optionName, optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
-import { mayFailOver } from '../contract/replication.ts';
+import { expendableNodes, mayFailOver, whyNoProgress } from '../contract/replication.ts';
 import { withFailover, type FailoverTiming } from './failoverPlan.ts';
 import {
   asListed,
@@ -49,6 +49,8 @@ import type { readSchedule } from './scheduleFile.ts';
 import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
 import { implies } from '../verdict/levels.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
+import { isBadDisk } from '../contract/diskTrouble.ts';
+import { withHeldDisk } from '../faults/heldFault.ts';
 
 export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly target: SystemUnderTest<Model>;
@@ -263,7 +265,9 @@ function planFaults(
 
   const loaded = loadedSchedule(settings, roster, model);
   const scripted = settings.directed ? [] : (settings.entries ?? (loaded && adapted(loaded)));
-  const applicable = describedFaults(target, decided.description, runtime);
+  const claimed = describedFaults(target, decided.description, runtime);
+  const isAsked = target.access.isHosted === true && claimed.includes('disk') && settings.mix !== undefined;
+  const applicable = isAsked ? [...claimed, ...settings.mix.faults.filter(isBadDisk)] : claimed;
   if (scripted !== undefined) {
     const mixed = (settings.mix?.faults ?? []).filter(
       (fault) => settings.faults !== undefined || isCoveredBy(applicable, fault),
@@ -293,6 +297,7 @@ function planFaults(
     customFaults: model.customFaults,
     hasFixedNodes: model.memberHooks !== undefined,
     damages: damagesOf(settings, target.access.isHosted !== true, faults),
+    expendable: faults.some(isBadDisk) ? expendableNodes(model, options, decided.description) : undefined,
     duplicates: target.toleratesDuplicates === true,
     exchangeMs: model.claim(options).converges?.intervalMs,
   };
@@ -314,11 +319,10 @@ function planFaults(
     declared: aimed,
     firstId: Math.max(-1, ...entries.map(({ id }) => id)) + 1,
   });
-  return {
-    faults,
-    defaultFaults,
-    schedule: adapted([...(hasLeader ? entries : withoutLeader(entries)), ...brief]),
-  };
+  const schedule = adapted([...(hasLeader ? entries : withoutLeader(entries)), ...brief]);
+  const others = roster.nodes.filter((node) => scheduleOptions.expendable?.nodes.includes(node) !== true);
+  const mustServe = aimed.length === 0 && whyNoProgress(decided.description, others) === undefined;
+  return { faults, defaultFaults, schedule: mustServe ? withHeldDisk(schedule, timeLimitSeconds) : schedule };
 }
 
 /** The kinds of fault that no situation uses, such as changes of members, strike at random times beside the situations. */

@@ -21,6 +21,7 @@ import type { RunConfig } from '../contract/config.ts';
 import type { System } from '../contract/system.ts';
 import type { GivenFaults } from './bugNeeds.ts';
 import { configIn, folderRefusal, requirePlayable } from './unplayableSchedule.ts';
+import { meantFault } from '../contract/ownFaultName.ts';
 
 /** The required fields of an entry. The others have defaults. */
 type RawEntry = Pick<ScheduleEntry, 'fault' | 'atMs' | 'durationMs'> & Partial<ScheduleEntry>;
@@ -43,6 +44,7 @@ export function readSchedule(
     params: {},
     seed: String(at),
     ...entry,
+    fault: meantFault(entry.fault, customFaults),
   }));
   const entryProblems = [
     ...repeatedIds(entries),

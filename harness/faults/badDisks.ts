@@ -12,7 +12,14 @@ import type { Prng } from '../base/prng.ts';
 import { corruptions, failingCalls, type DiskTrouble } from '../contract/diskTrouble.ts';
 import { message } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import { MalformedEntry, type ClusterView, type Fault, type FaultEffect, type Unavailable } from './fault.ts';
+import {
+  MalformedEntry,
+  type ClusterView,
+  type Fault,
+  type FaultEffect,
+  type GenerateOptions,
+  type Unavailable,
+} from './fault.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets } from './targets.ts';
 
 /** Smaller clusters cannot lose a node. */
@@ -31,8 +38,8 @@ export const diskError: Fault = {
   evidence: ['call-failed'],
   plot: { color: '#8a5a00', label: 'disk-error' },
   defaults: { call: 'sync' },
-  generate: (prng, { nodes }) => ({
-    nodes: victimAmong(nodes, prng),
+  generate: (prng, options) => ({
+    nodes: victimAmong(options, prng),
     call: pickWeighted(prng, { sync: 3, write: 1, read: 1 }),
   }),
   effect(params, view, prng) {
@@ -47,7 +54,7 @@ export const diskFull: Fault = {
   meaning: 'a write comes up short, and later ones fail with ENOSPC',
   evidence: ['space-exhausted'],
   plot: { color: '#a8763e', label: 'disk-full' },
-  generate: (prng, { nodes }) => ({ nodes: victimAmong(nodes, prng) }),
+  generate: (prng, options) => ({ nodes: victimAmong(options, prng) }),
   effect: (params, view, prng) => effectOf({ kind: 'full' }, 'ENOSPC', { params, view, prng }),
 };
 
@@ -59,25 +66,27 @@ export const corrupt: Fault = {
   evidence: ['data-corrupted'],
   plot: { color: '#7a1f3d', label: 'corrupt' },
   defaults: { how: 'flip', files: '*' },
-  generate: (prng, { nodes }) => ({
-    nodes: victimAmong(nodes, prng),
-    files: '*',
-    how: prng.pick(corruptions.filter((how) => how !== 'truncate' || nodes.length >= redundantNodesMin)),
-  }),
+  generate(prng, options) {
+    const sparesEnd = options.nodes.length < redundantNodesMin || options.expendable?.haveCopies === false;
+    const nodes = victimAmong(options, prng);
+    const how = prng.pick(corruptions.filter((one) => one !== 'truncate' || !sparesEnd));
+    return { nodes, files: '*', how, ...(sparesEnd && { sparesEnd }) };
+  },
   effect(params, view, prng) {
     const how = choiceOf(params, 'how', corruptions);
     const { files } = params;
     if (typeof files !== 'string')
       throw new MalformedEntry('the parameter "files" of a fault must be a pattern such as "*.wal"');
-    const sparesEnd = view.nodes.length < redundantNodesMin;
+    const sparesEnd =
+      view.nodes.length < redundantNodesMin || (params['sparesEnd'] === true && how !== 'truncate');
     if (sparesEnd && how === 'truncate') return { unavailable: message('no-end-to-lose').text };
     return effectOf({ kind: 'corrupt', how, files, sparesEnd }, how, { params, view, prng });
   },
 };
 
 /** Always one of the same minority, since a node may never get back what it has lost. */
-function victimAmong(nodes: readonly NodeId[], prng: Prng): readonly NodeId[] {
-  return [prng.pick(nodes.slice(0, Math.max(1, Math.floor((nodes.length - 1) / 2))))];
+function victimAmong({ nodes, expendable }: GenerateOptions, prng: Prng): readonly NodeId[] {
+  return [prng.pick(expendable?.nodes ?? nodes.slice(0, Math.max(1, Math.floor((nodes.length - 1) / 2))))];
 }
 
 interface Start {

@@ -89,7 +89,13 @@ export function briefFaults(
 
 function aimsOf(name: string, roles: readonly string[]): readonly DeclaredFault[] {
   const fault = faultNamed(name);
-  if (fault === undefined || roles.length < 2 || fault.kind === 'members' || name === 'restart-all')
+  if (
+    fault === undefined ||
+    roles.length < 2 ||
+    fault.kind === 'members' ||
+    fault.kind === 'bad-disks' ||
+    name === 'restart-all'
+  )
     return [];
   if (!isLinkFault(fault)) return roles.map((role) => ({ fault: name, params: { role } }));
   return roles.flatMap((from) =>
@@ -130,14 +136,21 @@ function variedParams(
   fault: Fault,
   given: Params,
   prng: Prng,
-  { nodes, duplicates = false, damages, hasFixedNodes }: ScheduleOptions,
+  { nodes, duplicates = false, damages, hasFixedNodes, expendable }: ScheduleOptions,
 ): Params {
   const {
     target: _,
     shape: _shape,
+    nodes: victims,
     ...random
-  } = fault.generate(prng, { nodes, duplicates, damages, hasFixedNodes });
+  } = fault.generate(prng, { nodes, duplicates, damages, hasFixedNodes, expendable });
+  const isAimed = 'target' in given || 'role' in given;
   // A race needs one node that is held up and another that is not.
   const target = namesLinks(given) && { target: prng.chance(0.75) ? 'one' : 'all' };
-  return { ...random, ...fault.varyBrief?.(prng, given), ...target };
+  return {
+    ...(victims !== undefined && !isAimed && { nodes: victims }),
+    ...random,
+    ...fault.varyBrief?.(prng, given),
+    ...target,
+  };
 }

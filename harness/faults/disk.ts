@@ -6,7 +6,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { RunConfig } from '../contract/config.ts';
-import { corrupt, diskError, diskFull } from './badDisks.ts';
+import { isBadDisk } from '../contract/diskTrouble.ts';
 import type { Fault, FaultEffect } from './fault.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
 
@@ -52,5 +52,5 @@ export function crashOf({ faults, submission, maelstrom }: RunConfig): 'disk' | 
 
 /** Whether a run with these faults has power losses. Each trouble of a disk ends with one. */
 export function losesPower(faults: readonly string[]): boolean {
-  return [disk, diskError, diskFull, corrupt].some(({ name }) => faults.includes(name));
+  return faults.some((name) => name === disk.name || isBadDisk(name));
 }

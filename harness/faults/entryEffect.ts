@@ -63,6 +63,8 @@ const internal = [
   'outlastsWriteMs',
   'outlastsLeaderMs',
   'eachNode',
+  'untilServed',
+  'sparesEnd',
   'erases',
   'as',
   'situation',

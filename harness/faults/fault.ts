@@ -16,6 +16,7 @@ import type { Json } from '../base/json.ts';
 import type { Damage, LinkRule } from '../contract/runtime.ts';
 import type { Roles } from '../contract/roster.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import type { Expendable } from '../contract/replication.ts';
 
 /** The cluster state that a fault sees when an entry starts. */
 export interface ClusterView {
@@ -92,6 +93,8 @@ export interface GenerateOptions {
   readonly hasFixedNodes?: boolean | undefined;
   /** What a power loss may do. Default: any damage. */
   readonly damages?: readonly Damage[] | undefined;
+  /** Default: the first minority, with copies. */
+  readonly expendable?: Expendable | undefined;
   /** Whether requests may be delivered twice. Only for reference models, since TCP never duplicates. */
   readonly duplicates?: boolean;
   /** The interval at which replicas sync with each other, if they do. */

@@ -5,11 +5,13 @@
  * - With the parameter `eachNode`, every node has a turn.
  * - With `outlastsLeaderMs`, only the leader is removed, and returns that long after it was replaced. That is for systems whose
  *   nodes have roles.
+ * - With `untilServed`, a disk fails until the other nodes accept a write.
  */
 import type { RunConfig } from '../contract/config.ts';
 import { holdLimitSeconds } from '../contract/failover.ts';
 import type { DeclaredFault, ScheduleEntry } from '../contract/schedule.ts';
 import { splitFaults } from './briefFaults.ts';
+import { isBadDisk } from '../contract/diskTrouble.ts';
 
 /** Time for clients to reach the new leader while the old one is still away. */
 const outlastsLeaderMs = 2000;
@@ -27,7 +29,23 @@ const removals: readonly DeclaredFault[] = [
 type Parameterised = Pick<ScheduleEntry, 'params'>;
 
 export function isHeld(entry: Parameterised): boolean {
-  return holdsLeader(entry) || isOfAbsences(entry);
+  return holdsLeader(entry) || isOfAbsences(entry) || holdsDisk(entry);
+}
+
+export function holdsDisk({ params }: Parameterised): boolean {
+  return params['untilServed'] === true;
+}
+
+/** Adds a held copy of the last failing disk of a schedule, if it has any. */
+export function withHeldDisk(
+  schedule: readonly ScheduleEntry[],
+  timeLimitSeconds: number,
+): readonly ScheduleEntry[] {
+  const last = schedule.findLast(({ fault }) => isBadDisk(fault));
+  if (last === undefined) return schedule;
+  const id = Math.max(...schedule.map((entry) => entry.id)) + 1;
+  const timing = { atMs: Math.floor(timeLimitSeconds * 1000), durationMs: holdLimitSeconds * 1000 };
+  return [...schedule, { ...last, id, ...timing, params: { ...last.params, untilServed: true } }];
 }
 
 export function holdsLeader({ params }: Parameterised): boolean {

@@ -25,6 +25,7 @@ export interface ScheduleOptions {
   readonly timeLimitSeconds: number;
   readonly damages?: GenerateOptions['damages'];
   readonly hasFixedNodes?: GenerateOptions['hasFixedNodes'];
+  readonly expendable?: GenerateOptions['expendable'];
   /** Whether links may deliver requests twice (only to reference models). */
   readonly duplicates?: boolean;
   /** The interval at which replicas sync with each other, if they do. */
@@ -71,6 +72,7 @@ export function generateSchedule(prng: Prng, options: ScheduleOptions): Schedule
       duplicates: options.duplicates ?? false,
       exchangeMs: options.exchangeMs,
       damages: options.damages,
+      expendable: options.expendable,
       hasFixedNodes: options.hasFixedNodes,
       ...(aim && { aim: 'leader' as const }),
     });

@@ -1,4 +1,4 @@
-/** Remembers what a node has synced of its real files, for powerCut.ts. Creating, renaming and deleting are durable at once. */
+/** Remembers what a node has synced of its real files, for powerCut.ts. Without `names`, creating, renaming and deleting are durable at once. */
 import {
   closeSync,
   fstatSync,
@@ -25,6 +25,7 @@ import {
   type PowerCut,
 } from './powerCut.ts';
 import { SyncHistory } from './syncHistory.ts';
+import type { FolderNames } from '../runtime/power/folderNames.ts';
 
 /** Finds an offset from which an open file holds only zeros. A database reserves far more for its log than it writes in a run. */
 export type EndOfData = (descriptor: number, size: number) => number;
@@ -46,6 +47,9 @@ export class DurableFiles {
   private readonly synced = new Map<string, Content>();
   /** By inode: the smallest size since its last sync, if it has been truncated. */
   private readonly smallestSizes = new Map<string, number>();
+  /** By inode: where its writes since then would have ended, had all been appended. */
+  private readonly writeEnds = new Map<string, number[]>();
+  readonly names: FolderNames | undefined;
   /** By inode, for the files that the program has synced. */
   readonly histories = new Map<string, SyncHistory>();
   private readonly damage = new SyncedDamage();
@@ -54,7 +58,8 @@ export class DurableFiles {
   private readonly runningSyncs = new Set<() => void>();
 
   /** The files under `root` start out durable. */
-  constructor(root: string, pins: string, endOfData: EndOfData = (_, size) => size) {
+  constructor(root: string, pins: string, endOfData: EndOfData = (_, size) => size, names?: FolderNames) {
+    this.names = names;
     this.root = realpathSync(root);
     this.pins = pins;
     this.endOfData = endOfData;
@@ -67,6 +72,7 @@ export class DurableFiles {
   sync(wanted: string | null): void {
     if (wanted !== null && this.isPinned(wanted)) return this.remember(wanted, join(this.pins, wanted));
     const files = new Map(filesUnder(this.root));
+    if (!files.has(wanted ?? '')) this.names?.sync(wanted);
     for (const [inode, path] of files) if (wanted === null || inode === wanted) this.remember(inode, path);
     for (const inode of this.synced.keys()) if (!files.has(inode)) this.releaseIfDeleted(inode);
   }
@@ -111,6 +117,12 @@ export class DurableFiles {
     this.histories.get(inode)?.onChange(size, Infinity);
   }
 
+  wrote(inode: string, bytes: number): void {
+    const ends = this.writeEnds.get(inode) ?? [];
+    this.writeEnds.set(inode, ends);
+    ends.push((ends.at(-1) ?? this.smallestSizes.get(inode) ?? this.synced.get(inode)?.size ?? 0) + bytes);
+  }
+
   /** Whether one of the file's links is in `pins`. */
   isPinned(inode: string): boolean {
     return this.synced.has(inode);
@@ -128,7 +140,12 @@ export class DurableFiles {
 
   losePower(cut: PowerCut): DiskLoss {
     this.runningSyncs.clear();
-    return { ...cutPower(this.filesAtRisk(), cut), ...this.damage.apply([...this.syncedFiles()], cut) };
+    // A database whose syncs cannot be seen may have synced its folder too.
+    const unnamed = this.alwaysSynced.size === 0 ? this.names?.undo() : undefined;
+    return {
+      ...cutPower(this.filesAtRisk(), cut, unnamed),
+      ...this.damage.apply([...this.syncedFiles()], cut),
+    };
   }
 
   private *syncedFiles(): Iterable<FileWithHistory> {
@@ -165,6 +182,7 @@ export class DurableFiles {
         synced: before,
         current: now,
         smallestSize,
+        writeEnds: this.writeEnds.get(inode),
         isSyncedByProgram: this.histories.has(inode),
         settle: (content) => {
           if (!content.equals(now)) {
@@ -181,6 +199,7 @@ export class DurableFiles {
     if (!this.isPinned(inode)) linkSync(path, join(this.pins, inode));
     this.synced.set(inode, this.contentOf(path));
     this.smallestSizes.delete(inode);
+    this.writeEnds.delete(inode);
   }
 
   /**

@@ -3,8 +3,8 @@
  * written.
  *
  * A kill loses nothing, as on a real machine. What a power loss leaves of each file is decided in powerCut.ts.
- * Creating, renaming and deleting are durable at once: POSIX does not promise that, but a program is not blamed for
- * relying on it.
+ * Creating, renaming and deleting are durable at once, unless the program says that it syncs its folders. The rule is then
+ * that of runtime/power/folderNames.ts.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, resolve, sep } from 'node:path';
@@ -29,6 +29,7 @@ export class VirtualFile {
   private size: number;
   /** Since the last sync. */
   private smallestSize: number;
+  private writeEnds: number[] = [];
   private bytes: Buffer;
   /**
    * The durable content is the first `syncedSize` bytes. Before any of them changes, they are copied to
@@ -53,6 +54,7 @@ export class VirtualFile {
     this.history?.onChange(position, position + data.length);
     this.truncate(Math.max(this.size, position + data.length));
     this.bytes.set(data, position);
+    this.writeEnds.push(this.size);
   }
 
   truncate(size: number): void {
@@ -67,6 +69,7 @@ export class VirtualFile {
   sync(): void {
     this.syncedSize = this.smallestSize = this.size;
     this.overwritten = null;
+    this.writeEnds = [];
   }
 
   /** For a sync that the program asks for. If it has something to write, it may fail. Returns whether it succeeded. */
@@ -90,6 +93,7 @@ export class VirtualFile {
       synced: this.synced,
       current: this.content,
       smallestSize: this.smallestSize,
+      writeEnds: this.writeEnds,
       isSyncedByProgram: this.history !== undefined,
       settle: (content) => {
         this.bytes = content;
@@ -117,6 +121,8 @@ export class VirtualFiles {
   private readonly pathInodes = new Map<string, number>();
   private lastInode = 1;
   private readonly damage = new SyncedDamage();
+  /** The file that each changed path had when its folder was last synced. */
+  private readonly syncedNames = new Map<string, VirtualFile | null>();
 
   /** `folder` holds the program. It and `directories` exist from the start. */
   constructor(folder: string, directories: readonly string[]) {
@@ -156,8 +162,18 @@ export class VirtualFiles {
     return !isScratch && !this.isExposed(path) && existsSync(path);
   }
 
-  set(path: string, entry: Entry | null): void {
+  set(path: string, entry: Entry | null, needsSync = false): void {
+    const before = needsSync ? this.get(path) : 'directory';
+    if (before === 'directory' || entry === 'directory') this.syncedNames.delete(path);
+    else if (!this.syncedNames.has(path)) this.syncedNames.set(path, before);
     this.entries.set(path, entry);
+  }
+
+  syncFolder(folder: string): void {
+    const paths = [...this.syncedNames.keys()].filter((path) => dirname(path) === folder);
+    const named = new Set(paths.map((path) => this.entries.get(path)));
+    for (const path of paths) this.syncedNames.delete(path);
+    for (const [path, file] of this.syncedNames) if (named.has(file)) this.syncedNames.set(path, null);
   }
 
   makeDirectories(path: string): void {
@@ -191,6 +207,7 @@ export class VirtualFiles {
 
   sync(): void {
     for (const entry of this.entries.values()) if (entry instanceof VirtualFile) entry.sync();
+    this.syncedNames.clear();
   }
 
   uses(): readonly FileUse[] {
@@ -205,7 +222,23 @@ export class VirtualFiles {
   }
 
   losePower(cut: PowerCut): DiskLoss {
-    return { ...cutPower(this.filesAtRisk(), cut), ...this.damage.apply([...this.syncedFiles()], cut) };
+    const unnamed = this.undoNames();
+    return {
+      ...cutPower(this.filesAtRisk(), cut, unnamed),
+      ...this.damage.apply([...this.syncedFiles()], cut),
+    };
+  }
+
+  /** Returns the base names that no longer lead to their latest file. */
+  private undoNames(): readonly string[] {
+    const undone: string[] = [];
+    for (const [path, file] of this.syncedNames) {
+      const latest = this.entries.get(path);
+      if (latest !== null && latest !== file) undone.push(basename(path));
+      if (this.entries.get(dirname(path)) === 'directory') this.entries.set(path, file);
+    }
+    this.syncedNames.clear();
+    return undone;
   }
 
   private *syncedFiles(): Iterable<FileWithHistory> {

@@ -14,7 +14,7 @@ import type { DiskLoss } from '../simulator/virtualCluster.ts';
 import type { PowerCut } from './powerCut.ts';
 import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
 import type { DiskError } from '../contract/diskTrouble.ts';
-import type { FileCall } from './failingDisk.ts';
+import type { FileCall } from '../simulator/failingDisk.ts';
 
 export interface Language {
   /**
@@ -139,6 +139,8 @@ export interface Machine extends Launch {
   readonly debugger?: NodeDebugger | undefined;
   /** Whether this run has `disk` faults. */
   readonly losesPower: boolean;
+  /** Whether they also undo the names in folders that were not synced. */
+  readonly syncsFolders?: boolean | undefined;
   /** Printing takes no virtual time and no random number. */
   readonly hasFreeOutput?: boolean | undefined;
   /** The CPU time for one step, if it is not that of `guestLimits`. */

@@ -24,6 +24,7 @@ import type { DiskLoss } from '../simulator/virtualCluster.ts';
 import type { PowerCut } from './powerCut.ts';
 import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
 import { copyRealData } from './dataCopy.ts';
+import { FolderNames } from '../runtime/power/folderNames.ts';
 
 const notCopied = /^(\.git|\.?venv|node_modules|runs|__pycache__)$/;
 const cargoIntermediates = /\/target\/(.+\/)?(debug|release)\/(deps|incremental|build|\.fingerprint)$/;
@@ -70,7 +71,8 @@ export class NodeFiles {
       if (sharedFolder !== undefined) sharedCopies.set(sharedFolder, this.folder);
       for (const name of [this.data, join(root, 'tmp')]) mkdirSync(name, { recursive: true });
       if (machine.firstData !== undefined) copyEntries(machine.firstData, this.data);
-      disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`, endOfData) : undefined);
+      const names = losesPower && machine.syncsFolders ? new FolderNames(root, `${root}-names`) : undefined;
+      disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`, endOfData, names) : undefined);
     }
     this.durable = disks.get(root);
     this.durable?.finishSyncs();

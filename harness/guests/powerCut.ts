@@ -3,7 +3,7 @@ import { createPrng } from '../base/prng.ts';
 import type { Damage } from '../contract/runtime.ts';
 import { remainsOf, type Remains, type UnsyncedFile } from '../runtime/power/survival.ts';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
-import type { BrokenFile } from '../contract/brokenFile.ts';
+import { unnamedFile } from '../contract/brokenFile.ts';
 import type { Corrupt } from '../contract/diskTrouble.ts';
 import { Corruption, type SyncedFile } from '../runtime/power/corruption.ts';
 import type { SyncHistory } from './syncHistory.ts';
@@ -31,11 +31,15 @@ export function holdsUnsyncedData(files: Iterable<UnsyncedFile>): boolean {
   return false;
 }
 
-/** The files must come in the same order in equal runs. */
-export function cutPower(files: Iterable<FileAtRisk>, { damage, seed }: PowerCut): DiskLoss {
+/** `unnamed` are the names that it has undone already. The files must come in the same order in equal runs. */
+export function cutPower(
+  files: Iterable<FileAtRisk>,
+  { damage, seed }: PowerCut,
+  unnamed: readonly string[] = [],
+): DiskLoss {
   const prng = createPrng(seed);
-  let count = 0;
-  let broken: BrokenFile | undefined;
+  let count = unnamed.length;
+  let broken = unnamedFile(unnamed);
   for (const file of files) {
     const remains: Remains = damage === 'revert' ? { content: file.synced } : remainsOf(file, damage, prng);
     if (!remains.content.equals(file.current)) count++;

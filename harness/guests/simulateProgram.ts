@@ -289,12 +289,17 @@ function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
 function disksOf(
   program: VirtualProgram,
   config: RunConfig,
-): Pick<ProcessSetup, 'losesPower' | 'failsCalls' | 'sharedFolder'> {
+): Pick<ProcessSetup, 'losesPower' | 'syncsFolders' | 'failsCalls' | 'sharedFolder'> {
   const losesPower = config.schedule.some(isPowerLoss) || crashOf(config) === 'disk';
   const sharedFolder = program.sharesFolder === true ? {} : undefined;
   if (losesPower && sharedFolder) throw new Unsupported(message('disk-with-shared-folder'));
   const failsCalls = config.schedule.some(({ fault }) => fault === 'disk-error' || fault === 'disk-full');
-  return { losesPower, failsCalls, sharedFolder };
+  return {
+    losesPower,
+    syncsFolders: losesPower && config.submission?.manifest.syncsFolders,
+    failsCalls,
+    sharedFolder,
+  };
 }
 
 function isPowerLoss({ fault }: ScheduleEntry): boolean {

@@ -25,14 +25,21 @@ import type { PowerCut } from './powerCut.ts';
 import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
 import { copyVirtualData } from './dataCopy.ts';
 import type { DiskFailure, DiskTrouble } from '../contract/diskTrouble.ts';
-import { FailingDisk } from './failingDisk.ts';
+import { FailingDisk } from '../simulator/failingDisk.ts';
 
 export interface ProcessSetup
   extends
     Launch,
     Pick<
       Machine,
-      'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'hasFreeOutput' | 'sharedFolder' | 'stepCpuMs'
+      | 'env'
+      | 'workingDirectory'
+      | 'preempts'
+      | 'losesPower'
+      | 'syncsFolders'
+      | 'hasFreeOutput'
+      | 'sharedFolder'
+      | 'stepCpuMs'
     > {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
@@ -392,6 +399,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       tracesLines: trace !== undefined,
       debugger: this.setup.debugged?.debugger,
       losesPower: this.setup.losesPower,
+      syncsFolders: this.setup.syncsFolders,
       hasFreeOutput: this.setup.hasFreeOutput,
       stepCpuMs: this.setup.stepCpuMs,
       sharedFolder: this.setup.sharedFolder,

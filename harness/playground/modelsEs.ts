@@ -116,6 +116,10 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
         'un cambio de miembros empieza antes de confirmarse el anterior; fallan leader-completeness y election-safety cuando coinciden particiones y cambios de miembros (sim --profile members)',
       'commit-not-journaled':
         'el índice confirmado se pierde al reiniciar (reads=follower); falla monotonic-reads cuando los seguidores se reinician',
+      'failed-sync-ignored':
+        'un nodo da por buena una sincronización fallida de su diario; falla durable-log, o el nodo no puede arrancar, tras un error del disco y un reinicio',
+      'corrupt-entry-ends-log':
+        'un nodo toma una entrada corrupta por el final de su log, y descarta el resto; fallan monotonic-commit y durable-log cuando se corrompe un diario',
     },
   },
   'leader-follower': {

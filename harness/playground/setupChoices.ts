@@ -1,5 +1,5 @@
 /** What a person can choose for a cluster, and what else has to change with each choice. */
-import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
+import { protocolBugs } from '../../nodes/kernel/processConfig.ts';
 import { orElse } from '../base/orElse.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { defaultOptions, generalOptions } from '../contract/options.ts';
@@ -66,7 +66,7 @@ export function choicesFor(setup: Setup): Choices {
   return {
     main: options.filter(({ name }) => mainOptions.includes(name)),
     further: options.filter(({ name }) => !mainOptions.includes(name)),
-    bugs: plantableBugs(model).filter(
+    bugs: protocolBugs(model).filter(
       ({ name, options = {} }) =>
         !unreachableBugs.includes(name) && !unavailableOptions.some((one) => one in options),
     ),
@@ -116,7 +116,7 @@ export function withGuarantee({ guarantee: _, ...setup }: Setup, guarantee: stri
 /** Also sets what the bug needs, and checks only the claim, so that a violation is the bug's. The empty name removes the bug. */
 export function withBug({ bug: previous, ...given }: Setup, name: string): Setup {
   const [old, bug] = [previous, name].map((wanted) =>
-    plantableBugs(modelIn(given)).find((one) => one.name === wanted),
+    protocolBugs(modelIn(given)).find((one) => one.name === wanted),
   );
   const wasNeeded = (pair: string): boolean => optionName(pair) in (old?.options ?? {});
   const restored = defaultSetup(given.model).set.filter(wasNeeded);

@@ -12,6 +12,7 @@ import type { RunFacts } from './evidence/scene.ts';
 import { givenUpBy } from './givenUp.ts';
 import type { ModelDefaults } from './repro.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
+import { badDiskFaults } from '../contract/diskTrouble.ts';
 
 /** Each kind with the fault that tests it. A slow or lossy link does little that a partition does not. */
 const kindFaults = {
@@ -82,7 +83,7 @@ export function needsOtherObjects(level: string): boolean {
 
 /** One entry for those of these faults that stand for a kind. */
 export function untestedFaults(names: readonly string[]): readonly Untested[] {
-  const faults = Object.values(kindFaults).filter((fault) => names.includes(fault));
+  const faults = [...Object.values(kindFaults), ...badDiskFaults].filter((fault) => names.includes(fault));
   if (faults.length === 0) return [];
   const kinds = faults.map((fault) => message(`untested-${fault}`));
   return [entry('faults', listOf(kinds, 'and'), `--faults ${faults.join(',')}`)];
@@ -110,8 +111,9 @@ function claimedFaults(run: Run, ledger: Ledger): readonly string[] {
     const isTested = wasSeen(fault) || (fault === 'kill' && wasSeen(kindFaults.disks));
     return claimed.some((one) => one === kind) && !isTested ? [fault] : [];
   });
+  const badDisks = claimed.includes('bad-disks') ? badDiskFaults.filter((fault) => !wasSeen(fault)) : [];
   const leftOut = leftOutFaults(run, ledger);
-  return possibleAmong(config.nodes, missing).filter(
+  return possibleAmong(config.nodes, [...missing, ...badDisks]).filter(
     (fault) => !leftOut.includes(fault) && !isImpossible(fault, run),
   );
 }
@@ -128,17 +130,14 @@ function unclaimedFaults({ config, description }: Run): readonly Untested[] {
   const lacksSyncs = description.durability.value === 'crashes' && !faults.includes(kindFaults.disks);
   const lacksSkew =
     submission && !description.survives.value?.includes('clocks') && !faults.includes('clock');
-  const badDiskFaults = (['disk-error', 'disk-full', 'corrupt'] as const).filter(
-    (fault) => !faults.includes(fault) && !description.survives.value?.includes('bad-disks'),
-  );
-  const badDisks = listOf(
-    badDiskFaults.map((fault) => message(`untested-${fault}`)),
-    'and',
-  );
-  const lacksBadDisks = description.durability.value === 'power-loss' && badDiskFaults.length > 0;
+  const syncs = description.durability.value === 'power-loss';
+  const isDurable = syncs || description.durability.value === 'crashes';
+  const lacksBadDisks = isDurable && !description.survives.value?.includes('bad-disks');
+  const lacksFolders = syncs && submission !== undefined && submission.manifest.syncsFolders !== true;
   return [
-    ...(lacksBadDisks ? [entry('faults', badDisks, `--faults ${badDiskFaults.join(',')}`)] : []),
     ...(lacksSyncs ? [entry('syncs', message('untested-disk'), message('to-test-syncs'))] : []),
+    ...untestedFaults(lacksBadDisks ? badDiskFaults.filter((fault) => !faults.includes(fault)) : []),
+    ...(lacksFolders ? [entry('syncs', message('untested-folders'), message('to-test-folders'))] : []),
     ...(lacksSkew && nodes > 1
       ? [entry('clocks', message('untested-clock'), message('to-test-clocks'))]
       : []),

@@ -22,6 +22,7 @@ import type { Scheduler } from './scheduler.ts';
 import { hostRouteOf, toCore } from './requests.ts';
 import type { Trace } from './trace.ts';
 import { ClusterActions, type VirtualCluster } from './virtualCluster.ts';
+import type { DiskFailure } from '../contract/diskTrouble.ts';
 
 export interface ClusterSetup {
   readonly model: NodeModel;
@@ -44,6 +45,7 @@ export interface ClusterObserver {
   released(node: NodeId, incarnation: number, status: unknown): void;
   /** A node will restart without its data. */
   erased?(): void;
+  diskFailed?(node: NodeId, failure: DiskFailure): void;
   probe(name: string): void;
   failed(node: NodeId, error: unknown): void;
 }
@@ -120,6 +122,7 @@ export class SimCluster implements VirtualCluster {
       start: personality.start,
       prng: this.startPrng,
       nodeOf: (id) => this.host(id),
+      onDiskFailure: (node, failure) => observer.diskFailed?.(node, failure),
     });
     this.applied = applied;
     this.perform = (actions, done, damaged) => {

@@ -7,6 +7,9 @@
  * the first corrupt one, as the real one does (nodes/host/journalFormat.ts), so the result is again a prefix.
  */
 import type { Prng } from '../base/prng.ts';
+import type { Corrupt, DiskFailure } from '../contract/diskTrouble.ts';
+
+export const journalName = 'journal';
 
 /** One write: a record to append, or a journal that replaces all earlier records. */
 type Write = { readonly record: unknown } | { readonly journal: readonly unknown[] };
@@ -16,6 +19,10 @@ export class SimDisk {
   private unsynced: Write[] = [];
   /** How many of the unsynced writes the running sync covers. */
   private syncing = 0;
+  /** A failed sync has lost records, so a later one that reaches the disk leaves a hole. */
+  private hasLostRecords = false;
+  /** The index of the first durable record that cannot be read. */
+  unreadableAt: number | undefined;
 
   append(record: unknown): void {
     this.unsynced.push({ record });
@@ -33,6 +40,13 @@ export class SimDisk {
 
   endSync(): void {
     this.makeDurable(this.syncing);
+  }
+
+  /** As on Linux, what it covered never reaches the disk. */
+  failSync(): void {
+    this.unsynced.splice(0, this.syncing);
+    this.syncing = 0;
+    this.hasLostRecords = true;
   }
 
   /** Makes all writes durable, as in a graceful shutdown. */
@@ -62,21 +76,46 @@ export class SimDisk {
     return length;
   }
 
+  /** Makes one durable record unreadable, and says where it would be in a file of JSON lines. */
+  strike({ how, files, sparesEnd }: Corrupt, prng: Prng): DiskFailure | undefined {
+    const count = this.durable.length - Number(sparesEnd);
+    const pattern = new RegExp(
+      `^${files
+        .split('*')
+        .map((part) => RegExp.escape(part))
+        .join('.*')}$`,
+    );
+    if (count <= 0 || !pattern.test(journalName)) return undefined;
+    const index = (this.unreadableAt = prng.int(0, count));
+    const bytesOf = (from: number, to?: number): number =>
+      JSON.stringify(this.durable.slice(from, to)).length - 1;
+    const bytes = { flip: 1, zero: bytesOf(index, index + 1), truncate: bytesOf(index) }[how];
+    return { how, file: journalName, at: index === 0 ? 0 : bytesOf(0, index), bytes };
+  }
+
   /** Loses even synced records, which only a broken disk does. */
   corrupt(keptRecords: number): void {
     this.durable = this.durable.slice(0, keptRecords);
+    this.unreadableAt = undefined;
   }
 
   /** The journal that the next incarnation recovers. */
   recover(): readonly unknown[] {
+    this.hasLostRecords = false;
     return this.durable.slice();
   }
 
   private makeDurable(writes: number): void {
     for (let at = 0; at < writes; at++) {
       const write = this.unsynced[at] as Write;
-      if ('journal' in write) this.durable = write.journal.slice();
-      else this.durable.push(write.record);
+      if ('journal' in write) {
+        this.durable = write.journal.slice();
+        this.hasLostRecords = false;
+        this.unreadableAt = undefined;
+        continue;
+      }
+      if (this.hasLostRecords) this.unreadableAt ??= this.durable.length;
+      this.durable.push(write.record);
     }
     this.unsynced = writes === this.unsynced.length ? [] : this.unsynced.slice(writes);
     this.syncing = 0;

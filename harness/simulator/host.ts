@@ -9,13 +9,16 @@ import { OutputCommit } from '../../nodes/kernel/outputCommit.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Effects, NodeEvent, Protocol, ProtocolCore } from '../../nodes/kernel/protocol.ts';
 import type { Damage } from '../contract/runtime.ts';
-import { SimDisk } from './disk.ts';
+import { journalName, SimDisk } from './disk.ts';
 import type { HostFlaw } from './flaws.ts';
 import { type Latency, sampleUs } from './latency.ts';
 import type { Scheduler } from './scheduler.ts';
 import { SimTimers } from './timers.ts';
 import type { VirtualNode } from './virtualCluster.ts';
 import type { DiskLoss } from './virtualCluster.ts';
+import { journalBugs } from '../../nodes/kernel/bugs.ts';
+import type { DiskFailure, DiskTrouble } from '../contract/diskTrouble.ts';
+import { FailingDisk } from './failingDisk.ts';
 
 export interface HostSetup {
   readonly id: NodeId;
@@ -77,6 +80,9 @@ export class SimHost implements VirtualNode {
   private readonly setup: HostSetup;
   private readonly ports: HostPorts;
   private readonly diskPrng: Prng;
+  private readonly failing = new FailingDisk();
+  /** Whether the unreadable record is the work of the current trouble. */
+  private isStruck = false;
   private instance: Instance | null = null;
   private incarnations = 0;
   /** Events that arrived while the node was paused, in order; null while it runs. */
@@ -156,7 +162,12 @@ export class SimHost implements VirtualNode {
   }
 
   private recover(): void {
-    const { setup } = this;
+    const { setup, disk } = this;
+    if (this.failing.errorOf('read', journalName)) return this.refuse('it cannot read its journal');
+    if (disk.unreadableAt !== undefined) {
+      if (setup.init.bug !== journalBugs.endsAtDamage) return this.refuse('its journal is corrupt');
+      disk.corrupt(disk.unreadableAt);
+    }
     const incarnation = ++this.incarnations;
     try {
       const core = setup.model.create({
@@ -171,6 +182,28 @@ export class SimHost implements VirtualNode {
       return this.ports.failed(this.id, error);
     }
     this.step({ kind: 'start' });
+  }
+
+  get mayStop(): boolean {
+    return this.failing.mayStop;
+  }
+
+  setDisk(trouble: DiskTrouble | null, report: (failure: DiskFailure) => void): void {
+    const { disk } = this;
+    this.failing.set(trouble, report);
+    if (trouble === null && this.isStruck) disk.unreadableAt = undefined;
+    if (trouble?.kind === 'over') return;
+    const isSound = disk.unreadableAt === undefined;
+    const struck = trouble?.kind === 'corrupt' && isSound ? disk.strike(trouble, this.diskPrng) : undefined;
+    this.isStruck = struck !== undefined;
+    if (struck !== undefined) report(struck);
+  }
+
+  /** Like a real host, it exits rather than rely on a disk that has failed. */
+  private refuse(why: string): void {
+    this.endInstance();
+    this.disk.crash(null);
+    if (!this.failing.excuses(why)) this.ports.failed(this.id, new Error(why));
   }
 
   /**
@@ -277,6 +310,9 @@ export class SimHost implements VirtualNode {
 
   private execute(instance: Instance, effects: Effects<Protocol>, status: unknown): void {
     const { disk } = this;
+    const hasRecords = effects.compacted !== undefined || effects.journal.length > 0;
+    if (hasRecords && this.failing.errorOf('growth', journalName))
+      return this.refuse('it cannot write its journal');
     if (effects.compacted !== undefined) disk.compact(effects.compacted);
     for (const record of effects.journal) disk.append(record);
     for (const { timer, delayMs } of effects.timers) {
@@ -287,7 +323,6 @@ export class SimHost implements VirtualNode {
     if (effects.decisions !== undefined)
       for (const line of effects.decisions) this.ports.decided?.(this.id, line);
     const batch: Batch = { sends: effects.sends, replies: effects.replies, status };
-    const hasRecords = effects.compacted !== undefined || effects.journal.length > 0;
     const isFree = instance.commit.add(batch, hasRecords);
     if (isFree || this.setup.flaw === 'early-output') this.release(instance, batch);
     if (instance.commit.wantsSync) this.beginSync(instance);
@@ -305,7 +340,9 @@ export class SimHost implements VirtualNode {
       this.heldSync.push(instance);
       return;
     }
-    this.disk.endSync();
+    if (!this.failing.errorOf('sync', journalName)) this.disk.endSync();
+    else if (this.setup.init.bug === journalBugs.ignoresFailedSync) this.disk.failSync();
+    else return this.refuse('it cannot sync its journal');
     this.syncs++;
     if (this.isFree) this.onSynced(instance);
     else this.whenFree(() => this.onSynced(instance));

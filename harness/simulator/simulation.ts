@@ -24,6 +24,7 @@ import { WatcherFeed } from './watcherFeed.ts';
 import type { NodeView } from '../contract/watcher.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { FileStatements } from '../contract/source.ts';
+import type { DiskFailure } from '../contract/diskTrouble.ts';
 
 export interface RunSetup {
   readonly run: Run;
@@ -298,6 +299,10 @@ class Monitor implements ClusterObserver {
     if (this.watch === null) return;
     this.watch = () => null;
     if (this.model.invariants.length > 0) this.simulation.whyUnchecked = message('model-invariants-ended');
+  }
+
+  diskFailed(node: NodeId, failure: DiskFailure): void {
+    this.simulation.report({ kind: 'disk-failed', node, failure });
   }
 
   probe(name: string): void {

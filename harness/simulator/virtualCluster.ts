@@ -52,7 +52,6 @@ export interface VirtualNode {
   start(ready: (problem: string | null) => void, env?: Variables): void;
   /** With `damage`, the node also loses power. */
   kill(damage?: Damage): DiskLoss;
-  /** Only programs have files that can fail. */
   setDisk?(trouble: DiskTrouble | null, report: (failure: DiskFailure) => void): void;
   /** Whether its disk excuses an exit, or a start that fails. */
   readonly mayStop?: boolean;

@@ -36,7 +36,7 @@ import type { MessageCoverage } from '../contract/messageRecord.ts';
 import type { Results } from '../contract/results.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import { storedJson, storedPath, storedText } from './storedFile.ts';
-import { upgradeResults } from './upgrade.ts';
+import { upgradeConfig, upgradeResults } from './upgrade.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 
 /** In UTF-16 units, of up to three bytes each. A file name may have 255 bytes. */
@@ -164,7 +164,7 @@ export function readConfig(folder: string): RunConfig | undefined {
   }
   const problems = schemaProblems('config', config);
   if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);
-  return config as RunConfig;
+  return upgradeConfig(config as RunConfig);
 }
 
 /** Undefined if the run has no results, or malformed ones. */

@@ -20,6 +20,7 @@ export interface NodeFlags {
   /** The initial skew of the wall clock. */
   readonly clockOffsetMs: number;
   readonly statusFolder?: string;
+  readonly syncsLength?: boolean;
   /** Exit when stdin closes, so that a node never outlives the process that started it. */
   readonly exitWithStdin: boolean;
 }
@@ -30,7 +31,7 @@ export class FlagsError extends Error {
 }
 
 export const usage = `usage: node main.mjs --model NAME --id 1 --port 5001 --peers 2=http://127.0.0.1:5002,3=http://… --data DIR
-       [--options '{"name": value}'] [--seed S] [--bug NAME] [--clock-offset MS] [--statuses DIR] [--exit-with-stdin]`;
+       [--options '{"name": value}'] [--seed S] [--bug NAME] [--clock-offset MS] [--statuses DIR] [--sync-length] [--exit-with-stdin]`;
 
 const flagTypes = {
   model: { type: 'string' },
@@ -43,6 +44,7 @@ const flagTypes = {
   bug: { type: 'string' },
   'clock-offset': { type: 'string', default: '0' },
   statuses: { type: 'string' },
+  'sync-length': { type: 'boolean' },
   'exit-with-stdin': { type: 'boolean', default: false },
 } as const;
 
@@ -71,6 +73,7 @@ export function parseFlags(args: readonly string[], models: readonly NodeModel[]
     bug: values.bug ?? null,
     clockOffsetMs,
     ...(values.statuses !== undefined && { statusFolder: values.statuses }),
+    ...(values['sync-length'] === true && { syncsLength: true }),
     exitWithStdin: values['exit-with-stdin'],
   };
 }
@@ -86,6 +89,7 @@ interface FlagTexts {
   readonly bug?: string;
   readonly 'clock-offset': string;
   readonly statuses?: string;
+  readonly 'sync-length'?: boolean;
   readonly 'exit-with-stdin': boolean;
 }
 

@@ -5,7 +5,8 @@
  *
  * A second file, `journal.synced`, publishes the durable length. It is written after every sync and never synced
  * itself, so it is never ahead: data missing below that length was lost, not torn. Disk fault injection also reads
- * it, to avoid damaging durable data.
+ * it, to avoid damaging durable data. After a power loss it may be behind, and a lost end of the journal then goes unnoticed,
+ * unless `syncsLength` pays for a second sync.
  *
  * Each incarnation is journaled before its core starts, so no two incarnations share a random stream.
  */
@@ -20,6 +21,7 @@ import {
   type DecodedJournal,
   type JournalHeader,
 } from './journalFormat.ts';
+import { journalBugs } from '../kernel/bugs.ts';
 
 export const journalFile = 'journal';
 export const syncedFile = 'journal.synced';
@@ -42,6 +44,11 @@ export interface JournalOwner {
   readonly options?: OptionValues;
 }
 
+export interface JournalSettings {
+  readonly syncsLength?: boolean | undefined;
+  readonly bug?: string | null;
+}
+
 export class Journal<Record> {
   readonly counters: JournalCounters = { syncs: 0, records: 0, bytes: 0, compactions: 0 };
   /** One more than the journal's previous incarnation. Durable before `open` resolves. */
@@ -53,6 +60,7 @@ export class Journal<Record> {
 
   private readonly disk: Disk;
   private readonly owner: JournalOwner;
+  private readonly settings: JournalSettings;
   private readonly synced: DiskFile;
   private file: DiskFile | null = null;
   private generation: number;
@@ -64,21 +72,32 @@ export class Journal<Record> {
   private replaces = false;
 
   /** Opens or creates the journal in this folder, and starts the next incarnation. Throws `JournalCorrupt`. */
-  static async open<Record>(disk: Disk, owner: JournalOwner): Promise<Journal<Record>> {
+  static async open<Record>(
+    disk: Disk,
+    owner: JournalOwner,
+    settings: JournalSettings = {},
+  ): Promise<Journal<Record>> {
     const bytes = disk.read(journalFile);
     // A length is published only after the journal's rename is durable, so the journal must exist.
     if (bytes === null && (disk.read(syncedFile)?.length ?? 0) > 0)
       throw new JournalCorrupt(`it is missing, although ${syncedFile} shows that it existed`);
     const published = bytes === null ? undefined : publishedBytes(disk, bytes);
-    const found = bytes === null ? null : decodeJournal(bytes, published);
+    const found =
+      bytes === null ? null : decodeJournal(bytes, published, settings.bug === journalBugs.endsAtDamage);
     if (found !== null) checkOwner(owner, found);
-    const journal = new Journal<Record>(disk, owner, found);
+    const journal = new Journal<Record>(disk, owner, found, settings);
     if (found === null) await journal.rewrite([]);
     else await journal.resume(found.lengthBytes, published ?? 0);
     return journal;
   }
 
-  private constructor(disk: Disk, owner: JournalOwner, found: DecodedJournal | null) {
+  private constructor(
+    disk: Disk,
+    owner: JournalOwner,
+    found: DecodedJournal | null,
+    settings: JournalSettings,
+  ) {
+    this.settings = settings;
     this.disk = disk;
     this.owner = owner;
     this.synced = disk.open(syncedFile, false);
@@ -138,8 +157,8 @@ export class Journal<Record> {
     const bytes = Buffer.from(frames);
     this.file.write(bytes, this.fileBytes);
     this.fileBytes += bytes.length;
-    await this.file.sync();
-    this.recordSync(bytes.length);
+    await this.syncFile(this.file);
+    await this.recordSync(bytes.length);
   }
 
   /** Replaces the file with a new one that has these records as its base. */
@@ -158,20 +177,27 @@ export class Journal<Record> {
     const file = this.disk.open(newFile, true);
     file.write(bytes, 0);
     // Sync before the rename, or a crash could leave an empty file under the journal's name.
-    await file.sync();
+    await this.syncFile(file);
     this.disk.rename(newFile, journalFile);
     await this.disk.syncFolder();
     this.file?.close();
     this.file = file;
     this.fileBytes = bytes.length;
     this.counters.compactions += 1;
-    this.recordSync(bytes.length);
+    await this.recordSync(bytes.length);
   }
 
-  private recordSync(bytes: number): void {
+  private syncFile(file: DiskFile): Promise<void> {
+    return this.settings.bug === journalBugs.ignoresFailedSync
+      ? file.sync().catch(() => undefined)
+      : file.sync();
+  }
+
+  private async recordSync(bytes: number): Promise<void> {
     this.counters.syncs += 1;
     this.counters.bytes += bytes;
     this.synced.write(Buffer.from(publishedText(this.generation, this.fileBytes)), 0);
+    if (this.settings.syncsLength === true) await this.syncFile(this.synced);
   }
 }
 

@@ -70,9 +70,13 @@ function checksum(content: string | Uint8Array): string {
 /**
  * Decodes a journal. `publishedBytes` is the durable length published for this file, if any. It never exceeds the
  * synced length, so no data may be missing below it. A damaged or incomplete frame at the end is a torn tail; any
- * other damage throws `JournalCorrupt`. O(bytes).
+ * other damage throws `JournalCorrupt`, except under the planted bug `endsAtDamage`. O(bytes).
  */
-export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined): DecodedJournal {
+export function decodeJournal(
+  bytes: Buffer,
+  publishedBytes: number | undefined,
+  endsAtDamage = false,
+): DecodedJournal {
   const first = frameAt(bytes, 0);
   if (first === null) throw new JournalCorrupt('its header is damaged or missing');
   const header = headerOf(first.frame);
@@ -86,6 +90,8 @@ export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined)
     if (found.frame.tag === 'i') incarnation = Number(found.frame.payload);
     at = found.endBytes;
   }
+  const decoded = { header, records, incarnation, lengthBytes: at, tornBytes: bytes.length - at };
+  if (endsAtDamage) return decoded;
   if (records.length < header.records) {
     throw new JournalCorrupt(
       `${damageAt(bytes, at)}, in records that were synced to disk when the file was created`,
@@ -95,7 +101,7 @@ export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined)
     throw new JournalCorrupt(`${damageAt(bytes, at)}, but ${publishedBytes} bytes were durable`);
   }
   if (at < bytes.length) checkTornTail(bytes, at, publishedBytes !== undefined);
-  return { header, records, incarnation, lengthBytes: at, tornBytes: bytes.length - at };
+  return decoded;
 }
 
 /** The generation in the journal's header, or undefined if the header is damaged. */

@@ -37,6 +37,8 @@ export interface NodeSettings<P extends Protocol> {
   readonly clockOffsetMs?: number;
   /** Where to record the released statuses. Default: nowhere. */
   readonly statusFolder?: string;
+  /** See journal.ts. */
+  readonly syncsLength?: boolean;
   /** Called on a fatal error, after the node has closed all its connections. */
   readonly onFatal: (error: Error) => void;
 }
@@ -80,11 +82,15 @@ export async function startNode<P extends Protocol>(settings: NodeSettings<P>): 
   const port = await listen(endpoint.listener, settings.port);
   let statuses: StatusLog<P['status']> | undefined;
   try {
-    const journal = await Journal.open<P['record']>(settings.disk, {
-      model: settings.model.name,
-      node: settings.self,
-      options: persistedOptions(settings),
-    });
+    const journal = await Journal.open<P['record']>(
+      settings.disk,
+      {
+        model: settings.model.name,
+        node: settings.self,
+        options: persistedOptions(settings),
+      },
+      settings,
+    );
     statuses = statusLogOf(settings, journal.incarnation);
     const node = assemble(settings, journal, statuses, endpoint, port);
     handle = node.handle;

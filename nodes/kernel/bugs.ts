@@ -28,3 +28,9 @@ export function bugsOf<Rules extends object>(
     },
   };
 }
+
+/** Mistakes in the handling of a journal. They override no rule, since the hosts make them. */
+export const journalBugs = {
+  ignoresFailedSync: 'failed-sync-ignored',
+  endsAtDamage: 'corrupt-entry-ends-log',
+} as const;

@@ -3,6 +3,7 @@ import type { NodeId } from '../../harness/base/ids.ts';
 import type { Roster } from '../../harness/contract/roster.ts';
 import type { NodeModel } from './model.ts';
 import type { OptionValues } from '../../harness/contract/system.ts';
+import { journalBugs } from './bugs.ts';
 
 /** The configuration of one process in a cluster. */
 export interface ProcessConfig {
@@ -38,4 +39,9 @@ export function processConfigOf(
 /** The bugs that can be planted in a cluster of this model, including those of its front. */
 export function plantableBugs({ bugs, front }: NodeModel): NodeModel['bugs'] {
   return [...bugs, ...(front?.model.bugs ?? [])];
+}
+
+/** Without those that need a failing disk, which no directed test, built-in rubric or lesson has. */
+export function protocolBugs(model: NodeModel): NodeModel['bugs'] {
+  return plantableBugs(model).filter(({ name }) => !Object.values<string>(journalBugs).includes(name));
 }

@@ -2,7 +2,7 @@
  * Classic Raft bugs, planted with `--bug NAME`. Each overrides one or two rules from rules.ts, and the tests include
  * a run that exposes it.
  */
-import { bugsOf, type Bug } from '../kernel/bugs.ts';
+import { bugsOf, journalBugs, type Bug } from '../kernel/bugs.ts';
 import { correctRules, type Rules } from './rules.ts';
 
 const bugs: readonly Bug<Rules>[] = [
@@ -241,6 +241,20 @@ const bugs: readonly Bug<Rules>[] = [
     options: { reads: 'follower' },
     needs: { options: { reads: ['follower'] }, fault: 'crashes' },
     rules: { journalsCommit: false },
+  },
+  {
+    name: journalBugs.ignoresFailedSync,
+    mistake: 'a node takes a failed sync of its journal for a successful one',
+    revealedBy: 'the durable-log check fails, or the node cannot start, after a disk error and a restart',
+    needs: { fault: 'disk-error' },
+    rules: {},
+  },
+  {
+    name: journalBugs.endsAtDamage,
+    mistake: 'a node takes a corrupt entry for the end of its log, and drops the rest',
+    revealedBy: 'the monotonic-commit and durable-log checks fail when a journal is corrupted',
+    needs: { fault: 'corrupt' },
+    rules: {},
   },
 ];
 

@@ -16,6 +16,7 @@ export const causes = [
   'local-read',
   'truncated-file',
   'torn-file',
+  'unnamed-file',
   'unsynced-write',
   'volatile-state',
   'replaced-entry',

@@ -102,6 +102,10 @@ export const causesEn: Sentences['causes'] = {
     cause: 'a power loss left only part of a write in a file',
     fix: 'if replies already wait for the disk: replace the file by renaming a new one, or append records with checksums and remove a damaged end at startup',
   },
+  'unnamed-file': {
+    cause: 'a power loss undid the creation or renaming of a file, whose folder had not been synced',
+    fix: 'open the folder and call fsync on it, before any reply that relies on the new name',
+  },
   'unsynced-write': {
     cause: 'a write was missing after a node that had it lost power with unsynced data',
     fix: 'check that the node calls fsync after writing to the file, and replies only when it has returned',

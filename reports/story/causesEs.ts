@@ -105,6 +105,11 @@ export const causesEs: Sentences['causes'] = {
     cause: 'un corte de energía dejó solo parte de una escritura en un archivo',
     fix: 'si las respuestas ya esperan al disco: sustituye el archivo renombrando uno nuevo, o añade registros con suma de comprobación y elimina al arrancar el final dañado',
   },
+  'unnamed-file': {
+    cause:
+      'un corte de energía deshizo la creación o el cambio de nombre de un archivo, cuya carpeta no se había sincronizado',
+    fix: 'abre la carpeta y llama a fsync sobre ella, antes de cualquier respuesta que dependa del nombre nuevo',
+  },
   'unsynced-write': {
     cause:
       'una escritura faltaba después de que un nodo que la tenía se quedara sin energía con datos sin sincronizar',

@@ -42,6 +42,12 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
     'old-term-committed-by-count': unseen(
       'four leaders must take over in a specific order (Figure 3.7), each before a write is fully replicated',
     ),
+    'failed-sync-ignored': unseen(
+      'the node then refuses to start on its journal, and the others have the lost entries',
+    ),
+    'corrupt-entry-ends-log': unseen(
+      'the damaged node must vote for one that lacks the lost entries, before the leader has sent them again',
+    ),
     'majority-off-by-one': found('--faults partition --fault-interval 1'),
     'votes-twice': found(
       '--workload leader --set electionTimeoutMs=40 --set heartbeatMs=10 --faults slow,pause --fault-interval 1',

@@ -55,6 +55,11 @@ const leaderFollower = pinsOf({ model: 'leader-follower', timeLimit: 5 }, [
   ['follower-read-without-index', { set: ['proxy=on'] }, seed(1, 'linearizable')],
 ]);
 
+const raft = pinsOf({ model: 'raft', timeLimit: 4, nodes: 3 }, [
+  ['failed-sync-ignored', { faults: 'disk-error' }, seed(1, 'crash')],
+  ['corrupt-entry-ends-log', { faults: 'corrupt' }, seed(1, 'monotonic-commit')],
+]);
+
 const proxy = pinsOf({ timeLimit: 4 }, [
   ['retries-unsafe', { model: 'raft', workload: 'append', set: ['proxy=on'] }, seed(1, 'linearizable')],
   [
@@ -188,7 +193,15 @@ const causal = pinsOf(
   ],
 );
 
-export const pins: readonly Pin[] = [...leaderFollower, ...proxy, ...quorum, ...eventual, ...crdt, ...causal];
+export const pins: readonly Pin[] = [
+  ...raft,
+  ...leaderFollower,
+  ...proxy,
+  ...quorum,
+  ...eventual,
+  ...crdt,
+  ...causal,
+];
 
 /** Seeds of eventual/turmoil.ts, which drives the cores directly. */
 export const turmoilSeeds: Readonly<Record<string, number>> = {

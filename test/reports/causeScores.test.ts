@@ -4,7 +4,7 @@ import { partsOf } from '../../harness/contract/explanation.ts';
 import { replace } from '../../harness/grading/catalogue/edits.ts';
 import { families } from '../../harness/grading/catalogue/index.ts';
 import { models } from '../../nodes/index.ts';
-import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
+import { protocolBugs } from '../../nodes/kernel/processConfig.ts';
 import { anomaliesOf } from '../../reports/data/anomalies.ts';
 import { historyDataOf } from '../../reports/data/view.ts';
 import { en } from '../../reports/story/en.ts';
@@ -120,7 +120,7 @@ describe('the causes of all known mistakes', function () {
   for (const model of models)
     itLong(`are true of the planted bugs of ${model.name}`, async () => {
       const runs: [string, Recorded][] = [];
-      for (const { name } of plantableBugs(model)) {
+      for (const { name } of protocolBugs(model)) {
         const enough = runs.length + search.failures;
         for (let seed = search.first; seed <= search.last && runs.length < enough; seed++) {
           const run = await runOfBug(model.name, name, seed);

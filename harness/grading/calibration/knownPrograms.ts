@@ -2,7 +2,7 @@
 import type { BugSpec, OptionValues } from '../../contract/system.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../contract/options.ts';
-import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
+import { protocolBugs } from '../../../nodes/kernel/processConfig.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
@@ -50,7 +50,7 @@ export function knownPrograms({
   reference,
   teacher,
 }: Selection): readonly KnownProgram[] {
-  const bugs = plantableBugs(model);
+  const bugs = protocolBugs(model);
   const runIndexes = Array.from({ length: runs }, (_, at) => at);
   const nodes = (bug: BugSpec | null, options: OptionValues, name: string, run = 0): KnownProgram => {
     const size = bug?.nodes ?? sizeFor(model);

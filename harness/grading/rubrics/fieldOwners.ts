@@ -51,6 +51,7 @@ export const manifestOwners: Owners<Manifest> = {
   durable: 'rubric',
   survivesPowerLoss: 'rubric',
   survivesDiskFaults: 'rubric',
+  syncsFolders: 'rubric',
   survivesClockSkew: 'rubric',
   deduplicates: 'rubric',
   duplicates: 'rubric',
@@ -71,6 +72,7 @@ export const apiOwners: Owners<ApiOverrides> = {
   // A student may say that a route is missing, but earns no item that needs it (unchecked.ts).
   operations: 'student',
   writes: 'teacher',
+  valueBytes: 'teacher',
 };
 
 /** A mapping of responses gains a student nothing, since the program could itself have sent the response that it is read as. */

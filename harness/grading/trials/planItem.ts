@@ -118,6 +118,7 @@ function claimedManifest(own: Manifest, crashes: boolean): Manifest {
   return {
     ...own,
     ...(own.survivesPowerLoss === true && { survivesPowerLoss: false }),
+    ...(own.syncsFolders === true && { syncsFolders: false }),
     ...(claimsClockSkew(own) && { survivesClockSkew: false }),
     ...(!crashes && { durable: false }),
   };

@@ -28,7 +28,14 @@ type Constant =
 /** The parts of a `Machine` that never change. */
 export interface MachineFacts extends Pick<
   Machine,
-  Constant | 'preempts' | 'losesPower' | 'tracesLines' | 'hasEndlessInput' | 'hasFreeOutput' | 'stepCpuMs'
+  | Constant
+  | 'preempts'
+  | 'losesPower'
+  | 'syncsFolders'
+  | 'tracesLines'
+  | 'hasEndlessInput'
+  | 'hasFreeOutput'
+  | 'stepCpuMs'
 > {
   readonly seed: string;
   readonly hasSlowSyncs: boolean;

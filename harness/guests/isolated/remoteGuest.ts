@@ -26,7 +26,7 @@ import { noteLoss, placeLoss } from '../losses.ts';
 import { unreadableData } from '../dataCopy.ts';
 import { asDataCopy } from './replies.ts';
 import { diskFailureIn } from '../../contract/diskTrouble.ts';
-import type { FileCall } from '../failingDisk.ts';
+import type { FileCall } from '../../simulator/failingDisk.ts';
 
 const sharedFolders = new WeakMap<object, number>();
 let lastSharedFolder = 0;
@@ -185,6 +185,7 @@ function factsOf(machine: Machine): MachineFacts {
   return {
     ...{ script, args, env, hostname, pid, incarnation, workingDirectory },
     subfolder: machine.subfolder,
+    syncsFolders: machine.syncsFolders,
     hasFreeOutput: machine.hasFreeOutput,
     stepCpuMs: machine.stepCpuMs,
     hasNewDisk: machine.hasNewDisk,

@@ -144,7 +144,8 @@ export class SyncFs {
 
   fsync(fd: number): void {
     this.#requirePower();
-    if (this.#open.get(fd)?.entry === 'directory') return;
+    const open = this.#open.get(fd);
+    if (open?.entry === 'directory') return this.#machine.files().syncFolder(open.path);
     const [{ path }, file] = this.#file(fd, 'fsync');
     const { diskErrorOf } = this.#machine;
     if (!file.fsync(diskErrorOf && (() => diskErrorOf('sync', basename(path)) !== undefined)))
@@ -153,10 +154,12 @@ export class SyncFs {
 
   /** Returns the end of a sync that starts now. Closing the descriptor meanwhile does not disturb it. */
   startSync(fd: number): () => void {
-    const file = this.#open.get(fd)?.entry === 'directory' ? undefined : this.#file(fd, 'fsync')[1];
+    const open = this.#open.get(fd);
+    const file = open?.entry === 'directory' ? undefined : this.#file(fd, 'fsync')[1];
     return () => {
       this.#requirePower();
-      file?.fsync();
+      if (file === undefined) this.#machine.files().syncFolder(open!.path);
+      else file.fsync();
     };
   }
 
@@ -284,19 +287,19 @@ export class SyncFs {
     if (this.#machine.files().get(target) === 'directory')
       fail(path.startsWith(target + sep) ? 'ENOTEMPTY' : 'EISDIR', 'rename', path);
     this.#create(target, entry, 'rename');
-    this.#machine.files().set(path, null);
+    this.#machine.files().set(path, null, this.#machine.syncsFolders);
   }
 
   unlink(given: Path): void {
     const [path, entry] = this.#existing(given, 'unlink');
     if (entry === 'directory') fail('EISDIR', 'unlink', path);
-    this.#machine.files().set(path, null);
+    this.#machine.files().set(path, null, this.#machine.syncsFolders);
   }
 
   rmdir(given: Path): void {
     const [path] = this.#existing(given, 'rmdir');
     if (this.readdir(path).length > 0) fail('ENOTEMPTY', 'rmdir', path);
-    this.#machine.files().set(path, null);
+    this.#machine.files().set(path, null, this.#machine.syncsFolders);
   }
 
   rm(given: Path, { force = false, recursive = false } = {}): void {
@@ -349,7 +352,7 @@ export class SyncFs {
   #create(path: string, entry: Entry, syscall: string): void {
     const files = this.#machine.files();
     if (files.get(dirname(path)) !== 'directory') this.#failAsMissing(path, syscall);
-    files.set(path, entry);
+    files.set(path, entry, this.#machine.syncsFolders);
   }
 
   #requireRoom(path: string, file: VirtualFile, size: number): void {

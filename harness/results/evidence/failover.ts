@@ -11,7 +11,7 @@ import { message, withCoded, type Phrase } from '../../contract/messages/index.t
 import { ordinaryPace, paceOf, paceSecondsMax } from '../../contract/pace.ts';
 import { isTakeoverUnstated } from '../../contract/replication.ts';
 import type { Gap, Sighting } from '../../contract/results.ts';
-import { isHeld } from '../../faults/heldFault.ts';
+import { holdsDisk, isHeld } from '../../faults/heldFault.ts';
 import { bypassesLinks } from './links.ts';
 import type { RunFacts, RunScene } from './scene.ts';
 
@@ -29,7 +29,11 @@ export function failoverSightings({ run, events }: RunScene): readonly Sighting[
     return [{ seen: 1, due: 1 }];
   if (holdOutcomeIn(events) !== undefined) return [{ seen: 1, due: 1 }];
   if (report.untested !== 'too-short') return [];
-  const held = [...new Set(run.config.schedule.filter(isHeld).map(({ fault }) => fault))];
+  const held = [
+    ...new Set(
+      run.config.schedule.filter((entry) => isHeld(entry) && !holdsDisk(entry)).map(({ fault }) => fault),
+    ),
+  ];
   return held.length > 0
     ? missed(failoverDueMin, message('leader-not-removed'), held)
     : missed(1, message('faults-too-short', { seconds: holdLimitSeconds }));

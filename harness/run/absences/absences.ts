@@ -20,7 +20,7 @@ import { decodeFaultEvent, type HoldOutcome } from '../../contract/faultEvent.ts
 import { ordinaryPace } from '../../contract/pace.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
-import { holdsLeader, isHeld, isOfAbsences } from '../../faults/heldFault.ts';
+import { holdsDisk, holdsLeader, isHeld, isOfAbsences } from '../../faults/heldFault.ts';
 import { awaitRestarts, FaultSteps, record, type StartedFault } from '../actions.ts';
 import type { DirectedRun } from '../director.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
@@ -28,6 +28,7 @@ import { Reactions } from '../situations/reactions.ts';
 import { Stage, type Aim } from '../situations/stage.ts';
 import { sleep, sleepUntil, waitUntil, type Waits } from '../waits.ts';
 import { dividesKeys, ownKeyOf } from './shards.ts';
+import { demandWithoutDisk } from './failingDisk.ts';
 
 /** How often a run that is past its time limit asks whether they are over. */
 const stepMs = 100;
@@ -126,6 +127,10 @@ export class Absences {
     if (entries.some(holdsLeader)) {
       yield* sleepUntil(port, port.atMs(limitMs));
       yield* this.playLeader(entries.filter(holdsLeader));
+    }
+    for (const entry of entries.filter(holdsDisk)) {
+      yield* sleepUntil(port, port.atMs(limitMs));
+      yield* demandWithoutDisk(this.run, this.steps, entry, this.options);
     }
     this.isDone = true;
   }

@@ -150,6 +150,7 @@ static void on_synced(const struct stat *status) {
 static void on_all_synced(Disk *disk) {
   for (int i = 0; i < disk->file_count; i++) disk->synced += disk->files[i]->writes;
   on_stray_synced(disk, NULL);
+  on_folder_synced(disk, 0);
   forget_all(disk);
 }
 
@@ -202,6 +203,7 @@ static bool before_change(Disk *disk, const struct seccomp_notif *call, int fd, 
   file->writes += is_watched;
   /* Truncation survives. It is read from the size, because a call that asks for it may fail. */
   if (status->st_size < file->kept_size) file->kept_size = status->st_size;
+  if (status->st_size > file->kept_size && file->write_end_count < WRITE_ENDS_MAX) file->write_ends[file->write_end_count++] = status->st_size;
   if (flags & O_APPEND) return true;
   Range range = range_of(call);
   save_range(disk, file, range.at == AT_POSITION ? position : range.at, range.length);
@@ -228,8 +230,10 @@ static bool inspect(Disk *disk, const struct seccomp_notif *call) {
   sprintf(link, "/proc/%d/fd/%d", call->pid, fd);
   /* A closed descriptor makes the call fail. */
   if (stat(link, &status) < 0) return errno == ENOENT && is_alive(call->pid);
+  bool is_sync = number == SYS_fsync || number == SYS_fdatasync;
+  if (is_sync && S_ISDIR(status.st_mode)) on_folder_synced(disk, status.st_ino);
   if (!S_ISREG(status.st_mode)) return true;
-  if (number != SYS_fsync && number != SYS_fdatasync) return before_change(disk, call, fd, link, &status);
+  if (!is_sync) return before_change(disk, call, fd, link, &status);
   on_synced(&status);
   return true;
 }
@@ -240,6 +244,7 @@ void before_call(Disk *disk, int listener, const struct seccomp_notif *call) {
   /* The call of a thread that was killed meanwhile never runs, and a kill must not count as a sync. */
   if (ioctl(listener, SECCOMP_IOCTL_NOTIF_ID_VALID, &call->id) < 0 && errno == ENOENT) return;
   forget_all(disk);
+  on_folder_synced(disk, 0);
   add_writer((Writer){call->pid, .anywhere_on = disk});
   disk->is_hidden = true;
 }

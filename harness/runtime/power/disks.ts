@@ -8,8 +8,10 @@ import { createInterface } from 'node:readline';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Damage, DiskWrites, PowerLoss } from '../../contract/runtime.ts';
 import { compileUnplug } from './unplug.ts';
-import { brokenFileIn } from '../../contract/brokenFile.ts';
+import { brokenFileIn, unnamedFile } from '../../contract/brokenFile.ts';
 import type { DiskError, FailingCall } from '../../contract/diskTrouble.ts';
+import type { Duplex } from 'node:stream';
+import { FolderNames } from './folderNames.ts';
 
 /** Why a power loss left a disk alone, by the third word of the watcher's answer. */
 const obstacles: Readonly<Record<string, string>> = {
@@ -33,6 +35,9 @@ const rebuiltFiles: readonly RegExp[] = [
 export class Disks {
   /** Nodes that start from now on wait for the watcher before each read too, which makes them slower. */
   mayFailReads = false;
+  /** For the nodes that start from now on, a power loss also undoes the names in folders that were not synced. */
+  syncsFolders = false;
+  private readonly names = new Map<number, FolderNames>();
   private readonly program: string;
   /** The name of the watcher's socket, and the secret that nodes must present there. */
   private readonly address = [`ordeal-${randomUUID()}`, randomUUID()];
@@ -45,7 +50,20 @@ export class Disks {
   private constructor(program: string, onFailed: (error: Error) => void) {
     this.program = program;
     // Its own session keeps Ctrl-C away, since the nodes cannot write without it. It ends with its input.
-    this.watcher = spawn(program, ['watch', ...this.address], { detached: true, env: {} });
+    this.watcher = spawn(program, ['watch', ...this.address], {
+      detached: true,
+      env: {},
+      stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+    });
+    const folderSyncs = this.watcher.stdio[3] as Duplex;
+    createInterface({ input: folderSyncs })
+      .on('error', () => undefined)
+      .on('line', (line) => {
+        const [disk, inode] = line.split(' ');
+        this.syncFolder(Number(disk), inode === '0' ? null : inode!);
+        folderSyncs.write('\n');
+      });
+    folderSyncs.on('error', () => undefined);
     const { stdin, stdout, stderr } = this.watcher;
     let complaint = '';
     stdin.on('error', () => undefined);
@@ -73,19 +91,27 @@ export class Disks {
 
   /** A command prefix that puts this folder on the disk with this number. It execs the command. */
   enter(disk: number, folder: string, syncsInstantly = false): readonly string[] {
+    if (this.syncsFolders && !this.names.has(disk))
+      this.names.set(disk, new FolderNames(folder, `${folder}-names`));
     return [
       this.program,
       'launch',
       ...this.address,
       String(disk),
       folder,
-      `${syncsInstantly ? 'instant' : 'real'}${this.mayFailReads ? ',reads' : ''}`,
+      `${syncsInstantly ? 'instant' : 'real'}${this.mayFailReads ? ',reads' : ''}${this.syncsFolders ? ',folders' : ''}`,
     ];
   }
 
   /** Everything that has been written so far, on any disk, will survive. */
   async sync(): Promise<void> {
     await this.ask('sync');
+    for (const names of this.names.values()) names.sync(null);
+  }
+
+  /** Takes its inode, or null for all folders of the disk. */
+  syncFolder(disk: number, inode: string | null): void {
+    this.names.get(disk)?.sync(inode);
   }
 
   /** Reports that a node serves clients. Its writes count from now until it is down. */
@@ -121,6 +147,13 @@ export class Disks {
     const answer = await this.ask(`lose ${disk} ${damage} ${seed}`);
     const [lost, files, sight = '', how = '', hexPath = ''] = answer.split(' ');
     const [bytes, obstacle] = [Number(lost), obstacles[sight]];
+    const unnamed = sight === 'shared' ? [] : (this.names.get(disk)?.undo() ?? []);
+    if (unnamed.length > 0)
+      return {
+        what: `${damage}: ${unnamed.length} unsynced names were lost`,
+        bytes: bytes || undefined,
+        broken: unnamedFile(unnamed),
+      };
     if (bytes === 0 && obstacle !== undefined)
       throw new Error(`the disk was left unchanged, because ${obstacle}`);
     const where = files === '1' ? '1 file' : `${files} files`;
@@ -150,6 +183,7 @@ export class Disks {
     this.isClosing = true;
     this.watcher.stdin.end();
     await this.ended;
+    for (const names of this.names.values()) names.close();
     rmSync(this.program, { force: true });
   }
 

@@ -14,6 +14,8 @@ export interface UnsyncedFile {
   readonly current: Buffer;
   /** The smallest size that it has had since that sync. */
   readonly smallestSize: number;
+  /** Where its writes since that sync ended, as far as that is known. */
+  readonly writeEnds?: readonly number[] | undefined;
 }
 
 export interface Remains {
@@ -29,14 +31,14 @@ const sectorBytes = 512;
 export function remainsOf(file: UnsyncedFile, damage: Damage, prng: Pick<Prng, 'int'>): Remains {
   const { synced, current, smallestSize } = file;
   const kept = synced.subarray(0, Math.min(smallestSize, current.length));
-  const content = damage === 'cut' ? Buffer.from(kept) : partlyWritten(kept, current, damage, prng);
+  const content = damage === 'cut' ? Buffer.from(kept) : partlyWritten(kept, file, damage, prng);
   if (content.equals(current) || content.equals(synced)) return { content };
   return { content, broken: kept.length < synced.length ? 'truncated' : 'torn' };
 }
 
 function partlyWritten(
   kept: Buffer,
-  current: Buffer,
+  { current, writeEnds = [] }: UnsyncedFile,
   damage: 'tear' | 'flip',
   prng: Pick<Prng, 'int'>,
 ): Buffer {
@@ -60,17 +62,20 @@ function partlyWritten(
     return content;
   }
   // In its new part, sectors that never arrived read as zeros.
-  const size = tornEnd(kept.length, content.length, prng);
+  const size = tornEnd(kept.length, content.length, writeEnds, prng);
   damageSectors(Buffer.alloc(size), kept.length);
   return content.subarray(0, size);
 }
 
 /**
  * Where a file that grew ends after a tear. Half of the time its size has reached the disk before its data, and otherwise the end of
- * a sector is as likely as all other places. A uniform choice would seldom leave a record its full length, where only a checksum helps.
+ * a sector, and that of an earlier write, are each as likely as all other places.
+ * A uniform choice would seldom leave a record its full length, where only a checksum helps.
  */
-function tornEnd(from: number, to: number, prng: Pick<Prng, 'int'>): number {
+function tornEnd(from: number, to: number, writeEnds: readonly number[], prng: Pick<Prng, 'int'>): number {
   if (prng.int(0, 2) === 0) return to;
+  const inner = writeEnds.filter((end) => from < end && end < to);
+  if (inner.length > 0 && prng.int(0, 3) === 0) return inner[prng.int(0, inner.length)]!;
   const end = prng.int(from, to + 1);
   return prng.int(0, 2) === 0 ? end : Math.max(from, end - (end % sectorBytes));
 }

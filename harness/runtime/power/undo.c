@@ -55,16 +55,20 @@ static long long undo_overwrites(int fd, const File *file, off_t kept_size, Dama
   return lost;
 }
 
-/* At its full length, at the end of a sector, or anywhere. */
-static off_t torn_end(off_t from, off_t to) {
+/* At its full length, at the end of a write or of a sector, or anywhere. */
+static off_t torn_end(const File *file, off_t from, off_t to) {
   if (random_below(2) == 0) return to;
+  off_t inner[WRITE_ENDS_MAX], count = 0;
+  for (int i = 0; i < file->write_end_count; i++)
+    if (from < file->write_ends[i] && file->write_ends[i] < to) inner[count++] = file->write_ends[i];
+  if (count > 0 && random_below(3) == 0) return inner[random_below(count)];
   off_t end = from + random_below(to - from + 1);
   if (random_below(2) == 0) return end;
   return end - smaller(end % SECTOR_BYTES, end - from);
 }
 
 /* In the new part of a torn file, sectors that never arrived read as zeros. */
-static long long undo_growth(int fd, off_t kept_size, off_t size, Damage damage, bool *is_torn) {
+static long long undo_growth(int fd, const File *file, off_t kept_size, off_t size, Damage damage, bool *is_torn) {
   static const char zeros[SECTOR_BYTES];
   if (size == kept_size) return 0;
   if (damage == FLIP) {
@@ -72,7 +76,7 @@ static long long undo_growth(int fd, off_t kept_size, off_t size, Damage damage,
     *is_torn = true;
     return 1;
   }
-  off_t end = damage == TEAR ? torn_end(kept_size, smaller(size, kept_size + TORN_BYTES_MAX)) : kept_size;
+  off_t end = damage == TEAR ? torn_end(file, kept_size, smaller(size, kept_size + TORN_BYTES_MAX)) : kept_size;
   must(ftruncate(fd, end), "truncate");
   *is_torn |= end > kept_size;
   long long lost = size - end;
@@ -92,7 +96,7 @@ static void undo_file(Disk *disk, const File *file, Damage damage, Loss *loss) {
   off_t size = must(lseek(fd, 0, SEEK_END), "seek"), kept_size = smaller(file->kept_size, size);
   bool is_torn = false;
   long long lost = undo_overwrites(fd, file, kept_size, damage, &is_torn);
-  lost += undo_growth(fd, kept_size, size, damage, &is_torn);
+  lost += undo_growth(fd, file, kept_size, size, damage, &is_torn);
   close(fd);
   loss->bytes += lost;
   loss->files += lost > 0;

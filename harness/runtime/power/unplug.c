@@ -3,7 +3,7 @@
  *
  *   unplug probe                                             fails, with the reason, if the kernel cannot do it
  *   unplug watch NAME SECRET                                 keeps the undo logs of a cluster
- *   unplug launch NAME SECRET DISK FOLDER CALLS COMMAND...   runs a node under that watcher; CALLS may name instant (syncs) and reads
+ *   unplug launch NAME SECRET DISK FOLDER CALLS COMMAND...   runs a node under that watcher; CALLS may name instant (syncs), reads and folders
  */
 #include "unplug.h"
 #include <stddef.h>
@@ -34,6 +34,7 @@ static int probe(void) {
 
 static Greeting greeting_of(const char *secret, const char *disk, const char *folder, const char *calls) {
   Greeting greeting = {.disk = atoi(disk), .is_instant = strstr(calls, "instant"), .may_fail_reads = strstr(calls, "reads")};
+  greeting.syncs_folders = strstr(calls, "folders");
   snprintf(greeting.secret, sizeof greeting.secret, "%s", secret);
   must(realpath(folder, greeting.folder) == NULL ? -1 : 0, folder);
   return greeting;

@@ -32,6 +32,7 @@ enum {
   /* The bounds of one disk's undo log. Beyond them its oldest file counts as written back. */
   FILES_MAX = 256,
   PAGES_MAX = 16384,
+  WRITE_ENDS_MAX = 64,
 };
 
 /* What a page of a file held before its first change since the last sync. */
@@ -51,6 +52,9 @@ typedef struct {
   /* Sorted by position. */
   Page *pages;
   int page_count;
+  /* The first sizes beyond `kept_size` that it had between two changes. */
+  off_t write_ends[WRITE_ENDS_MAX];
+  int write_end_count;
   /* When the file last changed, as seen when its node went down. */
   struct timespec changed;
   /* The counted writes since its last sync. */
@@ -135,6 +139,8 @@ typedef struct {
   bool is_down;
   /* `fsync` and `fdatasync` count, but return without waiting for the real disk. */
   bool is_instant;
+  /* The worker must hear of the syncs of its folders. */
+  bool syncs_folders;
   /* Another node writes here. It would go on running on files that were undone, so nothing is. */
   bool is_shared;
   /* Since the last power loss, the node made a call that could not be inspected. */
@@ -161,7 +167,7 @@ typedef struct {
 typedef struct {
   char secret[64];
   int disk;
-  bool is_instant, may_fail_reads;
+  bool is_instant, may_fail_reads, syncs_folders;
   char folder[PATH_MAX];
 } Greeting;
 
@@ -185,6 +191,7 @@ int launch(const char *name, const Greeting *greeting, char **command);
 
 /* watch.c */
 int watch(const char *name, const char *secret);
+void on_folder_synced(const Disk *disk, ino_t inode);
 
 /* failures.c */
 bool is_read_call(int number);

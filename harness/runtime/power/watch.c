@@ -9,6 +9,8 @@
  *   fail DISK CALLS          these fail from now on               [RESULT HEX_NAME] of the first that failed so far
  *   synced DISK              where last writes begin              [INODE:OFFSET]...
  *   lose DISK DAMAGE SEED    they are gone, and the power fails   BYTES FILES seen|shared|hidden
+ *
+ * On descriptor 3 it writes DISK INODE before the sync of a folder, or 0 for all, and waits for one byte.
  */
 #include "unplug.h"
 #include <poll.h>
@@ -23,7 +25,7 @@
 #endif
 
 enum { COMMANDS, GREETINGS, FIRST_LISTENER, SOURCES_MAX = 4096 };
-enum { LAST_THREAD_MS = 100 };
+enum { LAST_THREAD_MS = 100, FOLDER_SYNCS = 3 };
 
 static struct pollfd sources[SOURCES_MAX];
 static Disk *disk_of_source[SOURCES_MAX];
@@ -40,6 +42,7 @@ static void add_listener(int listener, const Greeting *greeting) {
   Disk *disk = disk_numbered(greeting->disk);
   if (disk->folder == NULL) must(asprintf(&disk->folder, "%s/", greeting->folder), "folder");
   disk->is_instant = greeting->is_instant;
+  disk->syncs_folders = greeting->syncs_folders;
   on_up(disk);
   ioctl(listener, SECCOMP_IOCTL_NOTIF_SET_FLAGS, SECCOMP_USER_NOTIF_FD_SYNC_WAKE_UP);
   errno = EMFILE;
@@ -63,6 +66,12 @@ static void on_greeting(const char *secret) {
   errno = EMFILE;
   if (strncmp(greeting.secret, secret, sizeof greeting.secret) == 0) add_listener(must(listener, "listener"), &greeting);
   else close(listener);
+}
+
+void on_folder_synced(const Disk *disk, ino_t inode) {
+  if (!disk->syncs_folders) return;
+  dprintf(FOLDER_SYNCS, "%d %lu\n", (int)(disk - disks), (unsigned long)inode);
+  must(read(FOLDER_SYNCS, &(char){0}, 1), "folders");
 }
 
 static void on_call(int listener, Disk *disk) {

@@ -12,12 +12,11 @@ export const processRuntime: RuntimeAbilities = {
   networkOf: ({ network }) => network,
   whyNotInjectable(kind, placement) {
     const { immune } = placement.access;
-    if (kind === 'bad-disks' && placement.access.isHosted) return message('disk.needs-program');
     if (immune?.[kind] !== undefined) return immune[kind];
     return kind === 'partitions' || kind === 'poor-links' ? whyNoLinkFaults(kind, placement) : undefined;
   },
   whyNotHere(kind, { access }) {
-    if (access.isHosted) return undefined;
+    if (access.isHosted && kind !== 'bad-disks') return undefined;
     if (kind === 'disks' || kind === 'bad-disks')
       return ifMissing(message('power-loss-needs'), missingForPowerLoss());
     return kind === 'clocks' ? ifMissing(message('clocks-need'), missingForFaketime()) : undefined;

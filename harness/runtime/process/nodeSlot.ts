@@ -168,7 +168,9 @@ export class NodeSlot implements TestedNode {
       if (hasJournal) await this.awaitUnsynced();
       this.isUp = false;
       await this.supervisor.order({ kind: 'kill', node: this.place.node });
-      if (disks !== undefined) return disks.losePower(this.place.number, damage, prng.int(0, 2 ** 31));
+      // A reference node's `journal.synced` has no checksum, so it may only fall behind.
+      if (disks !== undefined)
+        return disks.losePower(this.place.number, hasJournal ? 'cut' : damage, prng.int(0, 2 ** 31));
       if (!hasJournal) throw new Error(message('disk-unchanged').text);
       const what = damageJournal(this.place.dataDirectory, damage, prng);
       return what === null ? null : { what };

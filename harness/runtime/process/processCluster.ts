@@ -62,6 +62,7 @@ export interface ClusterOptions {
   readonly sandbox?: Sandbox;
   /** Keeps track of what black-box programs have not synced, so that a power loss can undo it. */
   readonly losesPower?: boolean;
+  readonly syncsFolders?: boolean | undefined;
   /** Node i listens on basePort + i − 1; free ports are chosen when absent. */
   readonly basePort?: number;
   /** Fixed ports, in node order. */
@@ -144,6 +145,7 @@ export class ProcessCluster implements DrivenCluster {
     const report: ClusterWatcher['onDiskFailure'] = (node, failure) =>
       watchers.forEach((watcher) => watcher.onDiskFailure?.(node, failure));
     this.disks = disks;
+    disks.syncsFolders = this.options.syncsFolders === true;
     this.failingDisks = new FailingDisks({ disks, folder, prng, applied, report });
   }
 
@@ -346,7 +348,7 @@ export class ProcessCluster implements DrivenCluster {
       case 'discard':
         return this.slot(action.node).discard();
       case 'kill':
-        if (action.erases === true) return this.slot(action.node).erase();
+        if (action.erases === true) return this.erase(action.node);
         return action.damage === undefined
           ? this.slot(action.node).kill()
           : this.losePower(action.node, action.damage);
@@ -370,6 +372,11 @@ export class ProcessCluster implements DrivenCluster {
     }
   }
 
+  private async erase(node: NodeId): Promise<void> {
+    await this.slot(node).erase();
+    this.disks?.syncFolder(nodeNumber(node), null);
+  }
+
   private async losePower(node: NodeId, damage: Damage): Promise<void> {
     const loss = await this.slot(node).losePower(damage, this.diskPrng);
     if (loss !== null) this.watchers.forEach((watcher) => watcher.onDamaged?.(node, loss));
@@ -384,6 +391,8 @@ export class ProcessCluster implements DrivenCluster {
   }
 
   private async reportWrites(node: NodeId): Promise<void> {
+    // A reference node is known to keep all its data in its journal.
+    if (this.options.program(this.place(node)).hasJournal === true) return;
     const writes = await this.disks?.writes(nodeNumber(node));
     if (writes !== undefined) this.watchers.forEach((watcher) => watcher.onWrites?.(node, writes));
   }

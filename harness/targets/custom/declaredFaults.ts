@@ -8,6 +8,7 @@ import { entryProblem, unknownParameterProblem, unknownParameters } from '../../
 import { faultOf, faults as builtInFaults } from '../../faults/index.ts';
 import { choose } from '../../text/choice.ts';
 import type { BuiltInFault, CustomFault, TestDefinition } from './defineTest.ts';
+import { ownFaultName } from '../../contract/ownFaultName.ts';
 
 type Listed = NonNullable<TestDefinition['faults']>[number];
 
@@ -16,13 +17,20 @@ function isOwn(fault: Listed): fault is CustomFault {
 }
 
 export function ownFaults({ faults = [] }: TestDefinition): readonly CustomFault[] {
-  return faults.filter(isOwn);
+  // A fault may be an instance of a class, whose methods a copy would lack.
+  return faults
+    .filter(isOwn)
+    .map((fault) =>
+      ownFaultName(fault.name) === fault.name
+        ? fault
+        : (Object.create(fault, { name: { value: ownFaultName(fault.name) } }) as CustomFault),
+    );
 }
 
 /** Throws UsageError. */
 export function declaredFaults({ faults }: TestDefinition): Pick<System, 'faultsDefault' | 'declaredFaults'> {
   if (faults === undefined) return {};
-  const names = faults.map((fault) => (isOwn(fault) ? fault.name : declared(fault).fault));
+  const names = faults.map((fault) => (isOwn(fault) ? ownFaultName(fault.name) : declared(fault).fault));
   return {
     faultsDefault: [...new Set(names)],
     declaredFaults: faults.flatMap((fault) => (isOwn(fault) ? [] : [declared(fault)])),

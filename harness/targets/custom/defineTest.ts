@@ -140,6 +140,11 @@ export interface BuiltInFault<Role extends string = string> {
   readonly driftMs?: number;
   /** For `disk`. */
   readonly damage?: 'cut' | 'tear' | 'flip';
+  /** For `disk-error`. */
+  readonly call?: 'sync' | 'write' | 'read';
+  /** For `corrupt`. `files` is a pattern for base names. */
+  readonly how?: 'flip' | 'zero' | 'truncate';
+  readonly files?: string;
   /** For `restart-all`. */
   readonly by?: 'kill' | 'stop';
 }

@@ -4,6 +4,8 @@ import { nsPerMs, type Op, type Operation } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import type { RecordedFault, TimedOperation } from './defineTest.ts';
+import { badDiskFaults } from '../../contract/diskTrouble.ts';
+import { ownFaultName } from '../../contract/ownFaultName.ts';
 
 export function recordOf({ invocation, completion }: Operation): TimedOperation {
   const { f, key, value } = invocation;
@@ -38,7 +40,7 @@ export function faultRecords(events: readonly Op[]): readonly RecordedFault[] {
     const { nodes, entry } = details;
     const stop = stops.get(entry);
     return {
-      fault: attempt.fault,
+      fault: badDiskFaults.find((name) => ownFaultName(name) === attempt.fault) ?? attempt.fault,
       nodes: Array.isArray(nodes) ? nodes.map(String) : [],
       details,
       ...{ start: op.index, startMs: op.timeNs / nsPerMs },

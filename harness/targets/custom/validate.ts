@@ -5,6 +5,7 @@ import { faultNamed } from '../../faults/index.ts';
 import type { Database } from '../database/database.ts';
 import type { CustomFault, CustomTest, DatabaseRole, Hosts, ServerRole, WorkloadTest } from './defineTest.ts';
 import type { ReplicasTest, ReplicaTransport } from './replicas/defineReplicas.ts';
+import { ownFaultName } from '../../contract/ownFaultName.ts';
 
 /** Problems stop the run. Warnings are about fields that would be ignored. */
 export interface Findings {
@@ -270,13 +271,17 @@ function checkFaults(faults: readonly unknown[], roles: readonly string[], findi
     // Names appear in comma-separated lists, and in the history after `start-`.
     if (!/^[\w-]+$/.test(name))
       problems.push(`the fault name '${name}' may contain only letters, digits, - and _`);
-    if (faultNamed(name) !== undefined || ['all', 'none'].includes(name) || seen.has(name))
+    if (
+      faultNamed(ownFaultName(name)) !== undefined ||
+      ['all', 'none'].includes(name) ||
+      seen.has(ownFaultName(name))
+    )
       problems.push(`the fault name '${name}' is already in use`);
     if (typeof role === 'string' && !roles.includes(role))
       problems.push(
         `the fault ${name} names the unknown role '${role}'${suggestion(role, roles) || `; the roles are ${roles.join(', ') || 'none'}`}`,
       );
-    seen.add(name);
+    seen.add(ownFaultName(name));
   }
 }
 

@@ -24,7 +24,10 @@ import { RoleMembers } from './roleMembers.ts';
 import type { PlacedNode } from './roleNodes.ts';
 import { dropRoot } from '../database/dropRoot.ts';
 
-export type StartConfig = Pick<RunConfig, 'concurrency' | 'network' | 'seed' | 'faults' | 'latency' | 'test'>;
+export type StartConfig = Pick<
+  RunConfig,
+  'concurrency' | 'network' | 'seed' | 'faults' | 'latency' | 'test' | 'submission'
+>;
 
 /** For a program that must be built or copied before it can run. */
 export interface Installation {
@@ -67,6 +70,7 @@ export async function startDeployment(
     capture: context.capture,
     watcher: context.watcher,
     losesPower: losesPower(config.faults),
+    syncsFolders: config.submission?.manifest.syncsFolders,
     readyMs: listenMsOf(deployment),
     prepare: ({ node }) => lifecycle.hook('prepare', node),
     program: (place) => programOf(lifecycle.nodes.at(place.node), place, { fixed, preload, installation }),

@@ -16,10 +16,18 @@ export interface ReferenceOptions {
   readonly config: Pick<RunConfig, 'nodes' | 'options' | 'seed' | 'bug'>;
   /** Where the nodes record their statuses. Default: nowhere. */
   readonly statusFolder?: string | undefined;
+  /** Lets the nodes notice that a journal has lost its end. */
+  readonly syncsLength?: boolean;
 }
 
 /** Returns a function that gives the program for each process in the cluster. */
-export function referenceProgram({ program, model, config, statusFolder }: ReferenceOptions): ProgramOf {
+export function referenceProgram({
+  program,
+  model,
+  config,
+  statusFolder,
+  syncsLength,
+}: ReferenceOptions): ProgramOf {
   const roster = rosterOf(model, config.options, config.nodes);
   return ({ node, number, port, peers, dataDirectory, clockOffsetMs = 0 }) => {
     const assignment = processConfigOf(model, config, roster, node);
@@ -41,6 +49,7 @@ export function referenceProgram({ program, model, config, statusFolder }: Refer
         ...['--peers', known.map((peer) => `${peer.number}=${peer.url}`).join(',')],
         ...['--data', dataDirectory],
         ...(statusFolder === undefined ? [] : ['--statuses', statusFolder]),
+        ...(syncsLength === true ? ['--sync-length'] : []),
         ...(clockOffsetMs === 0 ? [] : [`--clock-offset=${clockOffsetMs}`]),
       ],
     };

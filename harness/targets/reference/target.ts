@@ -18,6 +18,7 @@ import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnde
 import { referenceProgram } from './program.ts';
 import { simulatedReference } from './simulated.ts';
 import { StatusCheck } from './statusCheck.ts';
+import { isBadDisk } from '../../contract/diskTrouble.ts';
 
 export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeModel> {
   const simulated = simulatedReference(settings);
@@ -40,9 +41,17 @@ async function start(
   { folder, signal, capture, watcher }: StartContext,
   statusFolder?: string,
 ): Promise<RunningSystem> {
+  const syncsLength = config.faults.includes('corrupt');
   const cluster = await startCluster({
     nodes: rosterOf(model, config.options, config.nodes).all.length,
-    program: referenceProgram({ program: await processProgram('node'), model, config, statusFolder }),
+    program: referenceProgram({
+      program: await processProgram('node'),
+      model,
+      config,
+      statusFolder,
+      syncsLength,
+    }),
+    losesPower: config.faults.some(isBadDisk),
     folder,
     seed: config.seed,
     signal,

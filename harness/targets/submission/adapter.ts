@@ -79,6 +79,7 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
     ),
     ...(declared.onlyGrows === true && { onlyGrows: true }),
     ...(declared.hasStringValues === true && { hasStringValues: true }),
+    ...(declared.valueBytes !== undefined && { valueBytes: declared.valueBytes }),
     ...(declared.writesAtFirst === true && { writesAtFirst: true }),
     ...(status !== undefined && ready && { ready }),
     ...(status !== undefined && declared.leader && leader && { leader }),

@@ -26,7 +26,7 @@ type ApiFields = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options' | 'cli
  * format. The model still determines whether there is a cas operation or a leader.
  */
 export function effectiveProfile(manifest: ApiFields, modelProfile: ApiProfile): ApiProfile {
-  const { operations, contexts, leader, values, writes } = overridesOf(manifest);
+  const { operations, contexts, leader, values, valueBytes, writes } = overridesOf(manifest);
   const profile = baseProfile(manifest, modelProfile);
   const { leader: baseLeader = null, ...rest } = profile;
   const leaderRoute = leader === undefined ? modelProfile.leader && baseLeader : leader;
@@ -50,6 +50,7 @@ export function effectiveProfile(manifest: ApiFields, modelProfile: ApiProfile):
     ...rest,
     isForeign: true,
     ...(values === 'string' && { hasStringValues: true }),
+    ...(valueBytes !== undefined && { hasStringValues: true, valueBytes }),
     ...(writes === 'leader' && { writesAtFirst: true }),
     operations: Object.fromEntries(all),
     contexts: { ...rest.contexts, ...contexts },

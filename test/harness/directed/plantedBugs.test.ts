@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
-import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
+import { protocolBugs } from '../../../nodes/kernel/processConfig.ts';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
 import { Trace } from '../../../harness/simulator/trace.ts';
 import { assertNoFalseCause } from '../../reports/acceptableCauses.ts';
@@ -143,7 +143,7 @@ describeDeeper('planted bugs', (isDeep) => {
       const known = [...Object.keys(exposed[model.name] ?? {}), ...Object.keys(unexposed[model.name] ?? {})];
       assert.deepEqual(
         known.sort(),
-        plantableBugs(model)
+        protocolBugs(model)
           .map(({ name }) => name)
           .sort(),
       );
@@ -153,7 +153,7 @@ describeDeeper('planted bugs', (isDeep) => {
       it(`${model.name}: ${name} exposes ${bug} with every seed and no false cause, and passes without it`, () => {
         const test = directedTestNamed(name);
         assert(test !== undefined);
-        const bugOptions = plantableBugs(model).find((spec) => spec.name === bug)?.options;
+        const bugOptions = protocolBugs(model).find((spec) => spec.name === bug)?.options;
         const setting = { ...under, options: { ...bugOptions, ...under.options } };
         // With default settings, directedTests.test.ts makes the same assertion about the run without the bug.
         const isCovered =

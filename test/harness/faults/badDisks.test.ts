@@ -23,6 +23,7 @@ const mistakes = {
     'disk-full',
     /the disk became full in the middle of a write to "log", and the node went on/,
   ],
+  'no-folder-sync': ['disk', /whose folder had not been synced/],
   'corrupt-is-end': ['corrupt', /(byte \d+ of "log" was flipped|of "log" were zeroed), and the node went on/],
 } as const;
 
@@ -65,6 +66,15 @@ describe('a log on a failing disk', () => {
       });
   }
 
+  for (const language of ['JavaScript', 'Python', 'Go'] as const)
+    itFurther(
+      `is found out within 20 seeds of torn writes in ${language} if it has no checksum`,
+      async () => {
+        const { code, said } = await run('sim', language, 'no-checksum', '--torn-writes', '--seeds', '20');
+        assert.equal(code, 1, said);
+      },
+    );
+
   it('is found out by torn writes if it has no checksum', async () => {
     const { code, said } = await run(
       'sim',
@@ -90,6 +100,34 @@ describe('a log on a failing disk', () => {
     const { code, said } = await run('sim', 'Python', 'ignores-sync-error', ...flags);
     assert.equal(code, 1, said);
     assert.match(said, mistakes['ignores-sync-error'][1]);
+  });
+
+  it('stalls if it is one of three nodes, and the others cannot serve without it', async () => {
+    const forwards = { run: ['node', 'forward.mjs', '{port}', '{peerUrlList}'] };
+    const rules = { model: 'raft', nodes: 3, processes: [languages.JavaScript, forwards, forwards] };
+    const flags = [
+      '--rules',
+      JSON.stringify(rules),
+      '--faults',
+      'disk-full',
+      '--seeds',
+      '1',
+      '--time-limit',
+      '2',
+      '--rate',
+      '4',
+    ];
+    const { code, stdout } = await runCommand([
+      'sim',
+      'test/harness/faults/logs',
+      '--seed',
+      '1',
+      '--no-shrink',
+      '--no-store',
+      ...flags,
+    ]);
+    assert.equal(code, 1, stdout);
+    assert.match(stdout, /no write succeeded at n1, n2 and n3/);
   });
 
   it('has no verdict if the fault finds nothing to act on', async () => {
@@ -137,6 +175,13 @@ describe('a log on a failing disk', () => {
         '2',
       );
       assert.equal(code, 0, said);
+      assert.ok(stoppedIn());
+    });
+
+    it('stops a reference node, and Raft goes on', async () => {
+      const flags = ['--nodes', '3', '--faults', 'corrupt', '--seed', '1', '--out', folder(), ...short];
+      const { code, stdout, stderr } = await runCommand(['jepsen', '--model', 'raft', ...flags]);
+      assert.equal(code, 0, stdout + stderr);
       assert.ok(stoppedIn());
     });
 

@@ -118,7 +118,7 @@ describe('a schedule', () => {
   });
 
   it('has every fault at least once, even in a run of 8 s', () => {
-    // Reference nodes have no failing disks, and the members of a manifest's program are fixed.
+    // `--faults all` gives reference nodes no failing disks, and the members of a manifest's program are fixed.
     const [ofModel, ofProgram] = ['bad-disks', 'members'].map((lacking) =>
       faults.filter(({ kind }) => kind !== lacking).map(({ name }) => name),
     );

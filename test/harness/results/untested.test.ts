@@ -117,6 +117,7 @@ describe('what a run did not test', () => {
       untested.map(({ what, how }) => [what, how]),
       [
         ['power loss', '"survivesPowerLoss": true in submission.json'],
+        ['errors of the disk, a full disk and corrupt files', '--faults disk-error,disk-full,corrupt'],
         ['clock skew', '"survivesClockSkew": true in submission.json'],
       ],
     );

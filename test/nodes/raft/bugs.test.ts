@@ -8,6 +8,7 @@ import { clientScenarios } from './bugs/clients.ts';
 import { logScenarios } from './bugs/log.ts';
 import { readScenarios } from './bugs/reads.ts';
 import { Stepper } from './stepper.ts';
+import { journalBugs } from '../../../nodes/kernel/bugs.ts';
 
 /** In the order in which the model lists its bugs. */
 const scenarios = [...logScenarios, ...clientScenarios, ...readScenarios];
@@ -32,9 +33,9 @@ describe('raft bugs', () => {
     });
   }
 
-  it('all have a scenario', () => {
+  it('all have a scenario, except those of the journal, which have pinned seeds', () => {
     assert.deepEqual(
-      raft.bugs.map(({ name }) => name),
+      raft.bugs.map(({ name }) => name).filter((name) => !Object.values<string>(journalBugs).includes(name)),
       scenarios.map(({ bug }) => bug),
     );
   });

@@ -44,11 +44,6 @@ export const diskMessages = {
     en: ({ file, at }) => `${file} lost its end from byte ${at}`,
     es: ({ file, at }) => `${file} perdió su final desde el byte ${at}`,
   }),
-  'disk.needs-program': entry({
-    en: () => 'the reference nodes only lose power. Test a program, a test file or a database',
-    es: () =>
-      'los nodos de referencia solo pierden la corriente. Prueba un programa, un archivo de prueba o una base de datos',
-  }),
   'disk.errors-in-python': entry({
     en: () => 'failing reads and writes in Python',
     es: () => 'lecturas y escrituras que fallan en Python',

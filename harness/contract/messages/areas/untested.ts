@@ -9,6 +9,11 @@ export const untestedMessages = {
   'untested-disk-error': entry({ en: () => 'errors of the disk', es: () => 'errores del disco' }),
   'untested-disk-full': entry({ en: () => 'a full disk', es: () => 'un disco lleno' }),
   'untested-corrupt': entry({ en: () => 'corrupt files', es: () => 'archivos corruptos' }),
+  'untested-folders': entry({ en: () => 'syncs of folders', es: () => 'sincronización de carpetas' }),
+  'to-test-folders': entry({
+    en: () => '"syncsFolders": true in submission.json',
+    es: () => '"syncsFolders": true en submission.json',
+  }),
   'untested-clock': entry({ en: () => 'clock skew', es: () => 'desfase de relojes' }),
   'untested-membership': entry({ en: () => 'changes of membership', es: () => 'cambios de miembros' }),
   'untested-locks': entry({ en: () => 'locks', es: () => 'cerrojos' }),

@@ -1,4 +1,4 @@
-/** The calls on a node's files that a failing disk can make fail (../../failingDisk.ts). */
+/** The calls on a node's files that a failing disk can make fail (simulator/failingDisk.ts). */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { has } from '../bytes.ts';

@@ -136,9 +136,10 @@ export function diskWorkOf(file: DiskFile, syncs: boolean): DiskWork | undefined
   return file.isDirect ? 'transfer' : undefined;
 }
 
-/** Undefined if the work makes nothing durable. Null stands for all files. The entries of a folder are durable already. */
+/** Undefined if the work makes nothing durable. Null stands for all files. */
 function durableOf({ disk }: Kernel, file: DiskFile | null, work: DiskWork): DurableFiles | undefined {
-  return work === 'sync' && file?.listing === undefined ? disk.files.durable : undefined;
+  const { durable } = disk.files;
+  return work === 'sync' && (file?.listing === undefined || durable?.names) ? durable : undefined;
 }
 
 /** The work goes on without its thread, and even if its process is killed. */
@@ -204,6 +205,7 @@ export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: 
 export function noteChange(caller: Caller, file: DiskFile, result: number): boolean {
   if (result < 0 || file.location.origin !== 'own') return false;
   requireRoom(caller, result);
+  if (result > 0) caller.kernel.disk.files.durable?.wrote(file.inode.realNumber, result);
   caller.thread.progressed();
   file.inode.modified = caller.kernel.clock.wallTime(timespec);
   return true;

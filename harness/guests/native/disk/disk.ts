@@ -87,14 +87,17 @@ export class Disk {
   statusOf(stats: BigIntStats, origin: Location['origin']): FileStatus {
     const inode = this.inodeOf(stats);
     const isFolder = stats.isDirectory();
-    const isPinned = origin === 'own' && this.files.durable?.isPinned(inode.realNumber) === true;
+    const durable = origin === 'own' ? this.files.durable : undefined;
+    const pins = [durable?.isPinned(inode.realNumber), durable?.names?.pinned.has(inode.realNumber)].filter(
+      Boolean,
+    ).length;
     // The caches of Python and Java compare the times of installed files.
     const keepsTime = origin === 'installed' && stats.isFile();
     return {
       // MariaDB never syncs a log that is on the same device as /dev/shm.
       device: origin === 'own' && stats.ino === this.memoryFolderInode ? 3 : 2,
       inode: inode.number,
-      links: isFolder ? 1 : Number(stats.nlink) - Number(isPinned),
+      links: isFolder ? 1 : Number(stats.nlink) - pins,
       mode: Number(stats.mode),
       uid: shownId(this.machine, Number(stats.uid)),
       gid: shownId(this.machine, Number(stats.gid)),

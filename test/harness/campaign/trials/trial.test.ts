@@ -5,7 +5,7 @@ import { simReproLine, type CampaignOptions } from '../../../../harness/campaign
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { isHeld } from '../../../../harness/faults/heldFault.ts';
 import { withRelease } from '../../../../harness/campaign/trials/profileName.ts';
-import { disks, timedProfiles } from '../../../../harness/campaign/trials/profiles.ts';
+import { timedProfiles } from '../../../../harness/campaign/trials/profiles.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
 import { Tally } from '../../../../harness/campaign/trials/tally.ts';
 import { profileOf } from '../../../../harness/campaign/trials/drawSeed.ts';
@@ -103,8 +103,7 @@ describe('a trial', () => {
 
 describe('a plan', () => {
   it('varies by seed and stays within the time limit, in every profile', () => {
-    // No reference model has failing disks.
-    for (const profile of timedProfiles.filter((one) => one !== disks)) {
+    for (const profile of timedProfiles) {
       const plans = seeds.map((seed) => planTrial({ ...campaign, profiles: [profile] }, seed));
       assert(new Set(plans.map((plan) => JSON.stringify(plan.config.schedule))).size > 1, profile.name);
       for (const { config } of plans) {

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"syscall"
+	"time"
 )
 
 const headerBytes, bodyBytes = 8, 1000
@@ -30,9 +31,11 @@ func must(err error) {
 	}
 }
 
-func recoverFrom(file *os.File) {
-	data, err := os.ReadFile(file.Name())
-	must(err)
+func recoverFrom(folder string) {
+	data, err := os.ReadFile(folder + "/log")
+	if !errors.Is(err, os.ErrNotExist) {
+		must(err)
+	}
 	size := 0
 	for ; size+headerBytes+bodyBytes <= len(data); size += headerBytes + bodyBytes {
 		body := data[size+headerBytes:][:bodyBytes]
@@ -46,8 +49,19 @@ func recoverFrom(file *os.File) {
 	if len(data) > size+headerBytes+bodyBytes && mistake != "corrupt-is-end" {
 		log.Fatal("corrupt log")
 	}
-	must(file.Truncate(int64(size)))
+	must(os.WriteFile(folder+"/log.new", data[:size], 0o644))
+	syncPath(folder + "/log.new")
+	must(os.Rename(folder+"/log.new", folder+"/log"))
+	if mistake != "no-folder-sync" {
+		syncPath(folder)
+	}
+}
+
+func syncPath(path string) {
+	file, err := os.Open(path)
+	must(err)
 	must(file.Sync())
+	must(file.Close())
 }
 
 func appendTo(file *os.File, key string, value uint32) {
@@ -59,6 +73,8 @@ func appendTo(file *os.File, key string, value uint32) {
 	if _, err := file.Write(record); mistake != "ignores-full-disk" || !errors.Is(err, syscall.ENOSPC) {
 		must(err)
 	}
+	// Stands for the time that a disk takes. On real processes, a write survives once its sync has begun.
+	time.Sleep(2 * time.Millisecond)
 	if err := file.Sync(); mistake != "ignores-sync-error" {
 		must(err)
 	}
@@ -66,12 +82,9 @@ func appendTo(file *os.File, key string, value uint32) {
 
 func main() {
 	host, port, folder := os.Args[1], os.Args[2], os.Args[3]
-	file, err := os.OpenFile(folder+"/log", os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
+	recoverFrom(folder)
+	file, err := os.OpenFile(folder+"/log", os.O_WRONLY|os.O_APPEND, 0o644)
 	must(err)
-	recoverFrom(file)
-	entries, err := os.Open(folder)
-	must(err)
-	must(entries.Sync())
 
 	http.HandleFunc("/get/", func(response http.ResponseWriter, request *http.Request) {
 		lock.Lock()

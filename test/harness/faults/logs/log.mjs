@@ -1,6 +1,6 @@
 // One node with a write-ahead log. A record is the length of its body, a checksum and the body, which spans sectors.
 // MISTAKE names what it gets wrong, if anything. log.py and log.go are the same.
-import { closeSync, fsyncSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { existsSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync, writeSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 
@@ -17,16 +17,18 @@ function bodyAt(data, at) {
   return MISTAKE === 'no-checksum' || sumOf(body) === data.readUInt32BE(at + 4) ? body : undefined;
 }
 
-function recover(log) {
-  const data = readFileSync(`${folder}/log`);
+/** Replaces the log with its intact records. */
+function recover() {
+  const data = existsSync(`${folder}/log`) ? readFileSync(`${folder}/log`) : Buffer.alloc(0);
   let size = 0;
   for (let body; (body = bodyAt(data, size)); size += headerBytes + bodyBytes)
     table.set(body.toString('latin1', 0, 32).trim(), body.readUInt32BE(bodyBytes - 4));
   // Only the last record can be torn.
   if (data.length > size + headerBytes + bodyBytes && MISTAKE !== 'corrupt-is-end')
     throw new Error('corrupt log');
-  ftruncateSync(log, size);
-  fsyncSync(log);
+  writeFileSync(`${folder}/log.new`, data.subarray(0, size), { flush: true });
+  renameSync(`${folder}/log.new`, `${folder}/log`);
+  if (MISTAKE !== 'no-folder-sync') fsyncSync(openSync(folder, 'r'));
 }
 
 function append(key, value) {
@@ -47,11 +49,8 @@ function append(key, value) {
   }
 }
 
+recover();
 const log = openSync(`${folder}/log`, 'a');
-recover(log);
-const entries = openSync(folder, 'r');
-fsyncSync(entries);
-closeSync(entries);
 
 createServer(async (request, response) => {
   if (request.method === 'GET') {

@@ -15,8 +15,9 @@ table = {}
 lock = threading.Lock()
 
 
-def recover(log):
-    with open(f"{FOLDER}/log", "rb") as file:
+def recover():
+    with open(f"{FOLDER}/log", "a+b") as file:
+        file.seek(0)
         data = file.read()
     size = 0
     while size + HEADER + BODY <= len(data):
@@ -29,8 +30,13 @@ def recover(log):
     # Only the last record can be torn.
     if len(data) > size + HEADER + BODY and MISTAKE != "corrupt-is-end":
         sys.exit("corrupt log")
-    os.ftruncate(log, size)
-    os.fsync(log)
+    with open(f"{FOLDER}/log.new", "wb") as file:
+        file.write(data[:size])
+        file.flush()
+        os.fsync(file.fileno())
+    os.replace(f"{FOLDER}/log.new", f"{FOLDER}/log")
+    if MISTAKE != "no-folder-sync":
+        os.fsync(os.open(FOLDER, os.O_RDONLY))
 
 
 def append(key, value):
@@ -66,7 +72,6 @@ class Node(BaseHTTPRequestHandler):
         self.wfile.write(json.dumps(body).encode())
 
 
-LOG = os.open(f"{FOLDER}/log", os.O_WRONLY | os.O_APPEND | os.O_CREAT)
-recover(LOG)
-os.fsync(os.open(FOLDER, os.O_RDONLY))
+recover()
+LOG = os.open(f"{FOLDER}/log", os.O_WRONLY | os.O_APPEND)
 ThreadingHTTPServer((HOST, int(PORT)), Node).serve_forever()

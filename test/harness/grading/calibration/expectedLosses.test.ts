@@ -5,7 +5,7 @@ import { misattributionsOf } from '../../../../harness/grading/calibration/misat
 import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { models } from '../../../../nodes/index.ts';
-import { plantableBugs } from '../../../../nodes/kernel/processConfig.ts';
+import { protocolBugs } from '../../../../nodes/kernel/processConfig.ts';
 import { itLong } from '../../../depth.ts';
 import { itemGrade } from '../exports/grades.ts';
 import { gradeBug } from './gradeBug.ts';
@@ -39,7 +39,7 @@ describe('the expected losses', () => {
 
   for (const family of families) {
     const model = models.find(({ name }) => name === family.model)!;
-    const bugs = plantableBugs(model);
+    const bugs = protocolBugs(model);
 
     it(`${model.name}: have a row for each planted bug, which names items of the rubric`, () => {
       const rows = expectedLosses[model.name]!;

@@ -38,6 +38,7 @@ const kinds = ['read', 'write', 'cas', 'delete', 'txn', 'increment', 'count'];
 export const apiFields = {
   profile: constantFrom('key-value', 'quorum', 'escribir', 'crdt'),
   values: constantFrom('number', 'string'),
+  valueBytes: constant(1000),
   writes: constantFrom('any', 'leader'),
   operations: someOf(Object.fromEntries(kinds.map((kind) => [kind, operation]))).chain((others) =>
     someOf({ cas: operation }, often).map((cas) => ({ ...others, ...cas })),
@@ -80,6 +81,7 @@ export const manifestFields = (model: System, nodes: number, processes: number):
   durable: boolean(),
   survivesPowerLoss: boolean(),
   survivesDiskFaults: boolean(),
+  syncsFolders: boolean(),
   survivesClockSkew: boolean(),
   deduplicates: boolean(),
   duplicates: boolean(),

@@ -13,6 +13,7 @@ import { combineOptions } from '../../../../harness/grading/trials/trialOptions.
 import { models } from '../../../../nodes/index.ts';
 import { missingForNative } from '../../../../harness/guests/native/installation.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 
 describe('the plan of an item', () => {
   const folder = temporaryFolder();
@@ -68,6 +69,15 @@ describe('the plan of an item', () => {
       submit({ model: 'quorum', ...fields });
       assert.match(rulesOfItem(), /"survivesClockSkew":false/);
     }
+  });
+
+  it('lets a rubric demand that a program survives failing disks and syncs its folders', async () => {
+    const fields = { survivesPowerLoss: true, survivesDiskFaults: true, syncsFolders: true };
+    submit({ model: 'eventual' });
+    const items = [{ id: 'faults', title: 'Faults', points: 1, random: {} }];
+    const rubric: Rubric = { title: 'Lab', model: 'eventual', items, ...fields };
+    assert.deepEqual(schemaProblems('rubric', rubric), []);
+    assert.partialDeepStrictEqual(JSON.parse((await planOf(rubric, 'faults')).program.rules!), fields);
   });
 
   it("has the skew that the rubric claims, and its tests' skew in any case", async () => {

@@ -47,7 +47,8 @@ const harmless = (actions: readonly ClusterAction[]): readonly ClusterAction[] =
 /** The cluster reports success for every action, but performs no harmful one. */
 function disarm(cluster: SimCluster): void {
   const original = cluster.perform;
-  const perform: typeof original = (actions, ...rest) => original(harmless(actions), ...rest);
+  const perform: typeof original = (actions, ...rest) =>
+    original(harmless(actions.filter(({ kind }) => kind !== 'disk')), ...rest);
   Object.assign(cluster, { perform });
 }
 
@@ -118,8 +119,7 @@ async function verdictOnProcesses(fault: string, performed: typeof harmless): Pr
 }
 
 describe('the evidence of every fault', () => {
-  // Only programs have failing disks (../../faults/badDisks.test.ts).
-  for (const { name } of faults.filter(({ kind }) => kind !== 'bad-disks')) {
+  for (const { name } of faults) {
     it(`${name} passes, but not if its injector does nothing`, () => {
       assert.deepEqual(verdictsOf(planWith(name), simulated(planWith(name))), [true, true]);
       const plan = planWith(name);

@@ -143,6 +143,24 @@ describe('the disks of real programs', () => {
       }
     });
 
+  it('often ends a torn file where one of its writes ended, as the simulator does', async () => {
+    const [synced, current] = [Buffer.from('a'), Buffer.from(`a${'b'.repeat(2100)}`)];
+    const writeEnds = [701, 1401, 2101];
+    const sizes = new Set<number>();
+    for (let seed = 1; seed <= 30; seed++) {
+      shell(`printf a >f; sync f; for i in 1 2 3; do printf ${'b'.repeat(700)} >>f; done`);
+      await disks.losePower(disk, 'tear', seed);
+      const expected = remainsOf(
+        { synced, current, smallestSize: 1, writeEnds },
+        'tear',
+        randomOfWatcher(seed),
+      );
+      assert.equal(read(), expected.content.toString('latin1'), `seed ${seed}`);
+      sizes.add(read().length);
+    }
+    assert.ok(sizes.has(701) || sizes.has(1401), [...sizes].join());
+  });
+
   it('counts a sync that does not wait for the real disk', async () => {
     const [program = '', ...args] = disks.enter(disk, folderOf(), true);
     const script = 'printf abc >f && sync f && printf def >>f';

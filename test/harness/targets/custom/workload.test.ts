@@ -13,6 +13,8 @@ import {
 } from '../../../../harness/index.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { allAtOnce, plan, runnerIn } from './inProcess.ts';
+import { History } from '../../../../harness/history/columns/history.ts';
+import { upgradeConfig, upgradeOwnFaults } from '../../../../harness/store/upgrade.ts';
 
 const cluster = { nodes: ['http://one.invalid'], connect: () => null };
 
@@ -102,6 +104,33 @@ describe('the workload of a user’s test', () => {
     ]);
     assert.ok(operations.length > 0);
     for (const op of operations) assert.deepEqual([op.startMs, op.endMs], [msAt(op.start), msAt(op.end)]);
+  });
+
+  it('keeps its own fault that is called like a failing disk, also as release 1.2.0 stored it', async () => {
+    const schedule = join(folder(), 'schedule.json');
+    writeFileSync(schedule, JSON.stringify([{ fault: 'corrupt', atMs: 50, durationMs: 50 }]));
+    const started: string[] = [];
+    let seen = '';
+    const sees: RunCheck = (_, { faults }) => ((seen = faults[0].fault), []);
+    const test = {
+      ...queues(),
+      faults: [{ name: 'corrupt', start: () => void started.push('corrupt') }],
+      checkers: { sees },
+    };
+    assert.deepEqual(plan(test, { faults: 'corrupt' }).config.faults, ['own-corrupt']);
+    const { valid, history } = await run(test, { schedule, timeLimit: 1 });
+    assert.deepEqual([valid, started, seen], [true, ['corrupt'], 'corrupt']);
+
+    const { config } = plan(test, { schedule, timeLimit: 1 });
+    const released = <T>(value: T): T =>
+      JSON.parse(JSON.stringify(value).replaceAll('own-corrupt', 'corrupt')) as T;
+    assert.deepEqual(upgradeConfig(released(config)).schedule, config.schedule);
+    assert.deepEqual(upgradeConfig(released(config)).faults, ['own-corrupt']);
+    const upgraded = upgradeOwnFaults(History.of(released(history)), config);
+    assert.deepEqual(
+      Array.from(upgraded.ops(), ({ f }) => f),
+      history.map(({ f }) => f),
+    );
   });
 
   describe('with a final function', () => {
