@@ -44,12 +44,14 @@ async function serve(request: RunRequest): Promise<WorkerResult> {
   if (isIsolated || settings.network !== 'netns') {
     const inside = { ...context, ...(isIsolated && { runOnHost }) };
     if (trial !== undefined) {
-      const { tryProgram, watchClient } = await import('./init/index.ts');
       const start = {
         signal: stop.signal,
         folder: trial.folder,
         runOnHost: trial.mayDownload ? inside.runOnHost : undefined,
       };
+      if ('connection' in trial)
+        return (await import('./engine/connectionCheck.ts')).checkConnection(settings, start);
+      const { tryProgram, watchClient } = await import('./init/index.ts');
       return 'published' in trial ? watchClient(settings, trial, start) : tryProgram(settings, trial, start);
     }
     const { run } = await import('./engine/run.ts');

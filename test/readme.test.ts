@@ -118,7 +118,7 @@ describe('the other pages', () => {
     assert.deepEqual(broken, []);
   });
 
-  for (const name of ['own-assignment', 'test-functions', 'your-program'])
+  for (const name of ['adapters', 'own-assignment', 'test-functions', 'your-program'])
     it(`have the examples, sections and rows of ${name}.md in Spanish too`, () => {
       // Whole blocks of code, and the marks that begin a heading, a table's row or a list's item.
       const outlineOf = (file: string): readonly string[] =>

@@ -1,8 +1,11 @@
-/** `ordeal doctor`: checks this machine's capabilities, and explains their effect on runs and tests. */
+/** `ordeal doctor`: checks this machine's capabilities, and explains their effect on runs and tests. With a folder, it checks the connection to that program. */
 import { closeSync, fdatasyncSync, openSync, writeSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
+import { legible } from '../../reports/data/text.ts';
+import type { ConnectionCheck } from '../engine/connectionCheck.ts';
+import { askWorker } from '../engine/worker.ts';
 import { installation } from '../guests/native/installation.ts';
 import { compileUnplug } from '../runtime/power/unplug.ts';
 import { faketimeLibrary } from '../runtime/process/faketime.ts';
@@ -16,7 +19,7 @@ import { whyNoDownloads } from '../targets/submission/downloads.ts';
 import { isLinux, requirePosix, stateOf } from '../runtime/platform.ts';
 import { whyNotInstalled, versionOf } from '../targets/database/installed.ts';
 import type { Database } from '../targets/database/database.ts';
-import { HarnessError } from '../contract/exit.ts';
+import { HarnessError, ProgramError } from '../contract/exit.ts';
 import {
   isPhrase,
   joined,
@@ -24,10 +27,12 @@ import {
   phrase,
   phraseIn,
   phraseOfError,
+  withCoded,
   type Phrase,
 } from '../contract/messages/index.ts';
 import type { Language } from '../contract/language.ts';
 import { flag } from './sharedFlags.ts';
+import { stopOnSignals } from './stopOnSignals.ts';
 import { print } from './terminal.ts';
 
 /**
@@ -57,12 +62,14 @@ const programs = [
 
 export function doctorCommand(): Command {
   return new Command('doctor')
-    .description('Check which features this machine supports')
+    .description('Check which features this machine supports, or the connection to a program')
+    .argument('[dir]', "the program's folder")
     .addOption(flag('json'))
-    .action(async (_: unknown, command: Command) => {
+    .action(async (folder: string | undefined, _: unknown, command: Command) => {
       // In `jepsen doctor`, the parent parses the flag before this command sees it.
       const flags = command.optsWithGlobals<{ json?: boolean }>();
       const { language } = command.opts<{ language: Language }>();
+      if (folder !== undefined) return showConnection(folder, flags.json === true, language);
       const findings = await examine();
       if (flags.json === true)
         process.stdout.write(`${JSON.stringify(findings.map((each) => findingIn(each, 'en')))}\n`);
@@ -76,6 +83,26 @@ export function doctorCommand(): Command {
           ),
         );
     });
+}
+
+/** Throws ProgramError if the nodes do not start. */
+async function showConnection(submission: string, isJson: boolean, language: Language): Promise<void> {
+  const stop = stopOnSignals(() => undefined);
+  const { steps } = (await withTemporaryFolder('ordeal-doctor-', (folder) =>
+    askWorker({ submission, faults: 'none' }, stop, { connection: true, folder, mayDownload: true }),
+  ).finally(() => stop.release())) as ConnectionCheck;
+  const text = (words: Phrase): string => phraseIn(words, isJson ? 'en' : language);
+  const shown = steps.map((step) => ({ ...step, title: text(step.title), reading: text(step.reading) }));
+  const lines = shown.flatMap(({ title, exchanges, reading, isRight }) => [
+    `${isRight === undefined ? '-' : isRight ? '✓' : '✗'} ${title}: ${reading}`,
+    ...exchanges.flatMap(({ sent, received }) => [
+      `    → ${JSON.stringify(sent)}`,
+      `    ← ${JSON.stringify(received)}`,
+    ]),
+  ]);
+  process.stdout.write(`${isJson ? JSON.stringify(shown) : legible(lines.join('\n'))}\n`);
+  if (steps.some(({ isRight }) => isRight === false))
+    throw new ProgramError(withCoded({ kind: 'api', explanation: message('doctor.not-understood') }));
 }
 
 async function examine(): Promise<readonly Finding[]> {

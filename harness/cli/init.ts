@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { legible } from '../../reports/data/text.ts';
 import { exitCodes, ProgramError, UsageError } from '../contract/exit.ts';
+import { replyFacts } from '../contract/protocol.ts';
 import { loadAdapter } from '../targets/submission/adapter.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import {
@@ -15,15 +16,15 @@ import {
   tryAndWrite,
   withPastedClient,
   type Draft,
-  type InitResult,
+  type Conclusion,
   type InitSettings,
 } from '../init/index.ts';
 import type { Language } from '../contract/language.ts';
 import { commandIn } from '../text/commandIn.ts';
 import { joined, message, phrase, phraseIn, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { wholeNumber } from './flagValues.ts';
-import { completed } from './initQuestions.ts';
-import { flag } from './sharedFlags.ts';
+import { askFacts, completed, factNotes } from './initQuestions.ts';
+import { commonFlags, flag } from './sharedFlags.ts';
 import { spelled } from './spelling.ts';
 import { stopOnSignals } from './stopOnSignals.ts';
 import { print, printNote } from './terminal.ts';
@@ -53,13 +54,19 @@ export function initCommand(): Command {
   return new Command('init')
     .description('Create a submission.json for your program, then try a write and a read')
     .argument('[dir]', "the program's folder", '.')
+    .optionsGroup(commonFlags)
     .addOption(
       new Option('--start <command>', 'command with which you start a node or the cluster; repeatable')
         .argParser(repeated)
         .conflicts(['run', 'compose', 'ports', 'hosts']),
     )
     .option('--client <command>', 'commands that write a key, then read it; repeatable', repeated)
+    .option('--written <pattern>', 'the reply that acknowledges a write')
+    .option('--value <pattern>', "where a reply has the value: 'VALUE (\\S+)'")
+    .option('--missing <pattern>', 'the reply to a read of a missing key')
     .addOption(flag('model', { help: 'the reference model that your program implements' }))
+    .option('--force', 'overwrite an existing submission.json')
+    .optionsGroup('Cluster:')
     .option('--run <command>', 'command with placeholders that starts any one node')
     .addOption(
       new Option('--compose <file>', "the compose file, relative to the program's folder").conflicts('run'),
@@ -71,7 +78,7 @@ export function initCommand(): Command {
     )
     .option('--hosts <list>', 'hosts that your program hard-codes', list)
     .option('--in-memory', 'the program loses its data in a crash')
-    .option('--force', 'overwrite an existing submission.json')
+    .optionsGroup('What to grade:')
     .addOption(
       flag('rubric', { help: "draft a submission's description for this rubric, in the sandbox" }).conflicts([
         'model',
@@ -93,26 +100,33 @@ async function init(folder: string, { language, rubric, ...flags }: Flags): Prom
   const file = manifestToCreate(folder, flags.force === true);
   const compose =
     (flags.run ?? flags.start) === undefined ? (flags.compose ?? composeFileIn(folder)) : undefined;
-  const resumed = resumedDraft(file, flags, compose !== undefined);
+  const resumed = resumedDraft(file, flags);
   // In the trial, an error would name a copy of the file.
-  if (resumed !== undefined) await loadAdapter(resolve(folder, resumed.manifest.client!));
+  const { client, protocol } = resumed?.manifest ?? {};
+  if (client !== undefined) await loadAdapter(resolve(folder, client));
+  if ((protocol ?? flags.client) === undefined && replyFacts.some((name) => name in flags))
+    throw new UsageError(message('init.facts-need-client'));
   const settings =
     resumed?.settings ??
     (await completed(folder, { ...flags, ...(compose !== undefined && { compose }) }, language));
   const stop = stopOnSignals(() => note(message('init.stopping')));
+  let result: Conclusion;
   try {
     const draft = resumed ?? (await draftFor(folder, settings, note, stop.signal));
     note(message('init.trying', { file }));
-    report(folder, file, await tryAndWrite(folder, draft, language, stop.signal), language);
+    result = await tryAndWrite(folder, draft, language, stop.signal);
   } finally {
     stop.release();
   }
+  if (result.unsure === undefined || !process.stdin.isTTY) return report(folder, file, result, language);
+  for (const line of factNotes(result)) note(phrase`  ${line}`);
+  return init(folder, { language, ...(await askFacts(result.unsure, language)) });
 }
 
 /** Throws ProgramError if the manifest does not work yet. */
-function report(folder: string, file: string, result: InitResult, language: Language): void {
+function report(folder: string, file: string, result: Conclusion, language: Language): void {
   const { manifest, failure } = result;
-  const notes = result.notes.map((line) => phrase`  ${line}`);
+  const notes = [...factNotes(result), ...result.notes].map((line) => phrase`  ${line}`);
   // Hard-coded ports can be partitioned only in namespaces, which hosts turn on.
   const network = manifest.ports === undefined || manifest.hosts !== undefined ? '' : ' --network netns';
   const command = commandIn(
@@ -124,7 +138,7 @@ function report(folder: string, file: string, result: InitResult, language: Lang
     const next = adviceAfter(result, folder, file, again) ?? message('init.untested', { file, command });
     throw new ProgramError(
       withCoded({
-        kind: result.gap === undefined ? 'start' : 'api',
+        kind: (result.gap ?? result.unsure) === undefined ? 'start' : 'api',
         explanation: joined([failure, ...notes, next], '\n'),
       }),
     );
@@ -138,16 +152,24 @@ function report(folder: string, file: string, result: InitResult, language: Lang
   process.exitCode = exitCodes.valid;
 }
 
-/** How to go on through the manifest's adapter, if it has one. `again` is the command that does so. */
-function adviceAfter(result: InitResult, folder: string, file: string, again: string): Phrase | undefined {
-  const { manifest, gap, adapter } = result;
-  if (manifest.client === undefined) return undefined;
+/** How to go on from the manifest. `again` is the command that does so. */
+function adviceAfter(result: Conclusion, folder: string, file: string, again: string): Phrase | undefined {
+  const { manifest, gap, unsure } = result;
   const forced = `${again} --force`;
+  const command = isUneditedDraft(file) ? again : forced;
+  if (unsure !== undefined) {
+    const flags = unsure.map(({ name, pattern }) => `--${name} ${shellQuote(pattern)}`);
+    return message('init.state-facts', { command: [command, ...flags].join(' ') });
+  }
+  const doctor = `${spelled('npm run doctor --')} ${shellQuote(folder)}`;
+  if (manifest.protocol?.write !== undefined && gap === 'operations')
+    return message('init.check-facts', { doctor, command });
+  if (manifest.client === undefined) return gap && message('init.see-adapters', { file, command: forced });
   // No request was sent, so the adapter is not the cause. Once the manifest is edited, it is no draft any more.
   if (gap === undefined) return message('init.check-start', { file, command: forced });
-  return message(adapter === undefined ? 'init.check-adapter' : 'init.fill-in', {
+  return message('init.check-adapter', {
     file: resolve(folder, manifest.client),
-    command: isUneditedDraft(file) ? again : forced,
+    command,
   });
 }
 

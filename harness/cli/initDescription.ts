@@ -26,7 +26,7 @@ import {
 } from '../init/index.ts';
 import { isFile, manifestName } from '../targets/submission/manifestFile.ts';
 import { commandIn } from '../text/commandIn.ts';
-import { completed } from './initQuestions.ts';
+import { completed, factNotes } from './initQuestions.ts';
 import { spelled } from './spelling.ts';
 import { stopOnSignals } from './stopOnSignals.ts';
 import { print, printNote } from './terminal.ts';
@@ -100,7 +100,8 @@ async function draftAnew(file: string, work: Work): Promise<Phrase | undefined> 
   const draft = await makeDraft(program, await settingsFor(file, work), note, signal);
   note(message('init.trying', { file }));
   mkdirSync(folder, { recursive: true });
-  const { manifest, notes, failure } = await tryAndWrite(program, draft, flags.language, signal);
+  const conclusion = await tryAndWrite(program, draft, flags.language, signal);
+  const { manifest, notes, failure } = conclusion;
   rmSync(join(folder, manifestName), { force: true });
   const demands = reservedForRubric(manifest);
   const fields = Object.entries({ ...manifest, name: basename(folder) });
@@ -108,7 +109,7 @@ async function draftAnew(file: string, work: Work): Promise<Phrase | undefined> 
     fields.filter(([name]) => !demands.includes(name)),
   ) as unknown as Manifest;
   writeManifest(file, markedAsDraft(described, false));
-  for (const line of notes) note(phrase`  ${line}`);
+  for (const line of [...factNotes(conclusion), ...notes]) note(phrase`  ${line}`);
   const leftOut = fields.filter(([name]) => demands.includes(name) && !(name in work.drafting.rubric));
   if (leftOut.length > 0)
     note(message('description.left-out', { fields: JSON.stringify(Object.fromEntries(leftOut)) }));

@@ -6,9 +6,11 @@ import {
   Project,
   promiseOf,
   suggestionIn,
+  type Conclusion,
   type InitSettings,
   type Suggestion,
 } from '../init/index.ts';
+import type { ReplyFacts } from '../contract/protocol.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import type { Language } from '../contract/language.ts';
 import { joined, message, phraseIn, type Phrase } from '../contract/messages/index.ts';
@@ -28,11 +30,40 @@ export async function completed(
   if (canStart(given) && (given.model !== undefined || !process.stdin.isTTY)) return given;
   if (!process.stdin.isTTY)
     throw new UsageError(message('init.needs-commands', { advice: startAdvice(folder, subject) }));
+  return onTerminal(language, (ask) => interview(folder, given, language, ask));
+}
+
+const replyShownMax = 300;
+
+/** Each fact as its flag, beside a reply that it was taken from. */
+export function factNotes({ facts = [] }: Conclusion): readonly Phrase[] {
+  return facts.map(({ name, pattern, reply, isSure }) =>
+    message(isSure ? 'init.fact' : name === 'missing' ? 'init.guessed-missing' : 'init.unsure-fact', {
+      flag: `--${name} ${shellQuote(pattern)}`,
+      reply: JSON.stringify(reply.slice(0, replyShownMax)),
+    }),
+  );
+}
+
+/** An empty answer confirms the proposal. Throws Interrupted. */
+export function askFacts(unsure: NonNullable<Conclusion['unsure']>, language: Language): Promise<ReplyFacts> {
+  return onTerminal(language, async (ask) => {
+    const facts: Record<string, string> = {};
+    for (const { name, pattern } of unsure)
+      facts[name] = (await ask(message('init.ask-fact', { name, pattern }))) || pattern;
+    return facts;
+  });
+}
+
+async function onTerminal<Answers>(
+  language: Language,
+  converse: (ask: Ask) => Promise<Answers>,
+): Promise<Answers> {
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   // Unlike `question`, this keeps the lines of a pasted block.
   const lines = terminal[Symbol.asyncIterator]();
   try {
-    return await interview(folder, given, language, async (question) => {
+    return await converse(async (question) => {
       if (question !== '') process.stderr.write(`${phraseIn(question, language)}\n`);
       terminal.prompt();
       const line = await lines.next();

@@ -6,7 +6,7 @@
 import { orElse } from '../base/orElse.ts';
 import type { ReplyKind, ReplyPatterns } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
-import { joined, message, type Phrase } from '../contract/messages/index.ts';
+import { joined, message, phrase, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
 import { decodeError, unknownReplyIn, type QuotedReply } from '../contract/operationError.ts';
 import { exampleOf, hasForm } from './resemblance.ts';
@@ -53,18 +53,22 @@ export function followsSuccess(stored: string): boolean {
   return error.code === 'unusable' || (error.code === 'status' && error.status >= 200 && error.status < 300);
 }
 
-/** One warning for each kind of operation, with a count and an example. */
+/**
+ * One warning for each kind of operation, with a count and an example. Most replies that an adapter does not know are ordinary
+ * errors, so only those count that are among the `resembling` (readings.ts).
+ */
 export function discardWarnings(
   history: readonly Op[],
   observers: readonly string[] = [],
   patterns?: ReplyPatterns,
+  resembling: ReadonlySet<Op> = new Set(),
 ): readonly Phrase[] {
   const discarded = discardedIn(history, observers, patterns);
   const isOfAdapter = ({ error }: Op): boolean => unknownReplyIn(error) !== undefined;
   return [...new Set(discarded.map(({ f }) => f))].flatMap((f) => {
     const ofKind = discarded.filter((op) => op.f === f);
     const unusable = ofKind.filter((op) => !isOfAdapter(op));
-    const unknown = ofKind.filter(isOfAdapter);
+    const unknown = ofKind.filter((op) => isOfAdapter(op) && resembling.has(op));
     return [
       ...(unusable.length > 0 ? [unusableWarning(unusable)] : []),
       ...(unknown.length > 0 ? [unknownWarning(unknown, patterns)] : []),
@@ -96,7 +100,7 @@ function unknownWarning(completions: readonly Op[], patterns: ReplyPatterns | un
     count: completions.length,
     f: completions[0]!.f,
     replies: joined([...forms.values()].map(quotationOf), ', '),
-    where: line === undefined ? '' : message('patterns-at', { file: patterns!.file, line }),
+    where: phrase`${line === undefined ? '' : message('patterns-at', { file: patterns!.file, line })}; ${message('see-doctor')}`,
   });
 }
 

@@ -125,9 +125,11 @@ export function resultOf(profile: ApiProfile, action: Action, sent: Json): Json 
   const body = profile.valueBytes === undefined ? sent : withShortValues(sent, profile.valueBytes);
   if (result === undefined) return action.kind === 'sell' ? true : null;
   const found = at(body, result, keyOf(action));
-  if (found !== undefined)
-    return shaped(action, profile.isForeign === true ? withNumbers(action.kind, found) : found);
-  const values = siblings === undefined ? undefined : at(body, siblings);
+  const numbered = (value: Json): Json =>
+    profile.isForeign === true ? withNumbers(action.kind, value) : value;
+  if (found !== undefined && !(siblings === result && Array.isArray(found)))
+    return shaped(action, numbered(found));
+  const values = siblings === undefined ? undefined : numbered(at(body, siblings) ?? null);
   if (!Array.isArray(values)) return malformed;
   const [first = null] = values as readonly Json[];
   return values.length > 1 ? { values } : first;

@@ -1,5 +1,5 @@
 /**
- * Compares a reply that an adapter did not know with the patterns that it does know (init/replay/shapes.ts). Only structure
+ * Compares a reply that an adapter did not know with the patterns that it does know (targets/submission/replyPatterns.ts). Only structure
  * counts: which tokens are alike, and where. No word has a meaning here, since a program may use any language. Pure.
  */
 import type { QuotedReply } from '../contract/operationError.ts';

@@ -31,8 +31,8 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
   private readonly errors = new Map<Node, string>();
   /** Runs once, before the connections are closed. */
   onClose: (() => void) | undefined;
-  /** Set once an operation has run the program's own client. */
-  runsOwnClient = false;
+  /** Set if it is only a guess that a read which returns null found no key. */
+  guessesAbsence = false;
 
   constructor(definition: ClientDefinition<Connection, Node>, nodes: readonly Node[], timers = realTimers) {
     this.timers = timers;
@@ -154,7 +154,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
         kind: 'answer',
         status: 200,
         body: { result },
-        ...(this.runsOwnClient && { isPrinted: true }),
+        ...(this.guessesAbsence && { isPrinted: true }),
       };
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;

@@ -23,7 +23,7 @@ export interface AdapterNode extends NodeAddress {
    */
   call<Response = Readonly<Record<string, Json>>>(method: string, request?: Json): Promise<Response>;
   /**
-   * Runs the program's own client in this node's folder, inside the sandbox if there is one. Returns `exit CODE [WORDS]`, a line
+   * Runs the program's own client, whatever its exit status, in this node's folder, inside the sandbox if there is one. Returns `exit CODE [WORDS]`, a line
    * break and the output. The words are those such as `fail` or `leader` in the node's responses. Throws an ordinary error if a request
    * got no response. Only on real processes, and on Linux.
    */
@@ -33,7 +33,7 @@ export interface AdapterNode extends NodeAddress {
 export interface ClientCommand {
   /** A line for bash. */
   readonly command: string;
-  /** Those that the client may dial, such as `127.0.0.1:7001`. They all lead to the node. */
+  /** Those that the client may dial, such as `127.0.0.1:7001`. They all lead to the node. Its own `port` is none of them. */
   readonly addresses: readonly string[];
   /** A text, such as the key, that tells the request from whatever else the client sends. Without it, everything counts. */
   readonly mark?: string | undefined;

@@ -1,6 +1,6 @@
 /** The commands that `init` runs in namespaces to learn how a program is started and used, and what it sees. */
 import type { Phrase } from './messages/message.ts';
-import type { Replay, Turn } from './replay.ts';
+import type { Entry, Protocol } from './protocol.ts';
 
 /** How long a person takes to start the next node. By then, a lone first node has usually elected itself. */
 export const personPauseSeconds = 4;
@@ -31,8 +31,8 @@ export interface Demonstration {
   readonly portless: readonly string[];
   /** The connections of the start commands that were requests, such as one to join. */
   readonly setup: readonly Conversation[];
-  /** The client's protocol, if its requests also worked with other keys and values. */
-  readonly replay: Replay | undefined;
+  /** Undefined unless the client's requests also worked with other keys and values. */
+  readonly samples: Samples | undefined;
   /** The client's connections, in each of two runs of its commands. */
   readonly takes: readonly (readonly Conversation[])[];
   /** The client's commands, with the end of their output. */
@@ -42,7 +42,7 @@ export interface Demonstration {
 }
 
 /** What the client's commands did, however the nodes were started. */
-export type ClientRecord = Pick<Demonstration, 'takes' | 'clientOutput' | 'exceptions' | 'replay'>;
+export type ClientRecord = Pick<Demonstration, 'takes' | 'clientOutput' | 'exceptions' | 'samples'>;
 
 /** What a shell for the client's commands needs. */
 export type ClientSetting = Pick<
@@ -80,6 +80,32 @@ export interface Listener {
   readonly port: number;
   /** Set only if a process has several ports, and this one responds to either. */
   readonly protocol?: 'http' | 'grpc' | undefined;
+}
+
+/** What a client sent without waiting, and what it then received. A greeting has nothing sent. */
+export interface Turn {
+  readonly sent: string;
+  readonly received: string;
+}
+
+/** A reply, which is untrusted. `status` is the first line of `AdapterNode.run`, if the reply is a client's output. */
+export interface Sample extends Entry {
+  readonly reply: string;
+  readonly status?: string;
+}
+
+export interface Samples {
+  readonly requests: Protocol;
+  /** Where the client wrote. */
+  readonly entrance: Listener;
+  /** The replies to writes that were read back, and to those reads. */
+  readonly written: readonly Sample[];
+  readonly found: readonly Sample[];
+  /** The replies to writes that were not, as from followers. */
+  readonly refused: readonly Sample[];
+  /** The replies to reads of keys that were never written, from nodes that serve reads and from the others. */
+  readonly missing: readonly Sample[];
+  readonly unserved: readonly Sample[];
 }
 
 /** The bytes of one connection, as Latin-1. */

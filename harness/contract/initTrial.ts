@@ -71,12 +71,8 @@ export type Searched = (Unmapped | Mapped) & {
 export interface Unmapped {
   readonly kind: 'unmapped';
   readonly speaksGrpc?: boolean;
-  /** Some node gave an HTTP response. */
-  readonly speaksHttp?: boolean;
   /** The step that failed. */
   readonly step?: 'write' | 'read';
-  /** A node responded to that step with status 500, or broke the connection. */
-  readonly hasServerError?: boolean;
   /** The most telling requests, each with its response. */
   readonly exchanges: readonly string[];
 }
@@ -87,6 +83,8 @@ export interface Mapped {
   /** Empty if the program has the API that the manifest describes. */
   readonly api: ApiOverrides;
   readonly slowestMs: number;
+  /** Each operation starts the program's own client. */
+  readonly runsClient?: boolean;
   /** The exchange, if clients cannot use the response to a read of a missing key. */
   readonly unclearMissing?: string | undefined;
   /** The exchange, if `api` has a rule for that whole response. */

@@ -23,7 +23,12 @@ export interface Roster {
 
 /** The roster of a cluster with `nodeCount` nodes of the model. */
 export function rosterOf(
-  { front, firstNumber = 1, rolesAt }: Pick<System, 'front' | 'firstNumber' | 'rolesAt'>,
+  {
+    front,
+    firstNumber = 1,
+    rolesAt,
+    servesAtFirst,
+  }: Pick<System, 'front' | 'firstNumber' | 'rolesAt' | 'servesAtFirst'>,
   options: OptionValues,
   nodeCount: number,
 ): Roster {
@@ -39,6 +44,6 @@ export function rosterOf(
     roles,
     isProxied,
     all: [...nodes, ...fronts],
-    entrances: isProxied ? fronts : nodes,
+    entrances: isProxied ? fronts : servesAtFirst ? nodes.slice(0, 1) : nodes,
   };
 }

@@ -147,7 +147,7 @@ export type WireOutcome =
       readonly raw?: RawResponse;
       /** Set if a user's code has reported a refusal. */
       readonly refusal?: Refusal;
-      /** Set if an adapter has the result from what the program's own client printed, and not from the node. */
+      /** Set if a missing key is a guess: from what the program's own client printed, or by `probablyMissing`. */
       readonly isPrinted?: true;
       /** Reads a node's log file. Set for a storage node's read of a key that has an acknowledged write (client/logReads.ts). */
       readonly logOf?: (node: NodeId) => string;

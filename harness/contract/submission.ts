@@ -2,6 +2,7 @@
 import type { Guarantee } from './guarantee.ts';
 import type { Statement } from './statement.ts';
 import type { OptionValues } from './system.ts';
+import type { Protocol } from './protocol.ts';
 import type { Pace } from './pace.ts';
 import type { RaftFieldNames } from './trace.ts';
 import type { Transport } from './transport.ts';
@@ -45,8 +46,8 @@ export interface Manifest {
   readonly run: Command;
   readonly leader?: { readonly run: Command };
   readonly proxy?: { readonly count?: number; readonly run: Command };
-  /** The role that clients connect to. With `nodes`, the proxy is only a controller. Default: the proxy, if any. */
-  readonly clients?: 'nodes' | 'proxy';
+  /** Whom clients connect to. With `nodes`, the proxy is only a controller. `leader` is the first node. Default: the proxy, if any. */
+  readonly clients?: 'nodes' | 'proxy' | 'leader';
   /** What differs between processes, in the order of `ports`. */
   readonly processes?: readonly Partial<Pick<Manifest, 'run' | 'env'>>[];
   readonly stdin?: string;
@@ -67,6 +68,7 @@ export interface Manifest {
   readonly api?: ApiOverrides | string;
   /** The file of a client adapter, relative to the manifest. */
   readonly client?: string;
+  readonly protocol?: Protocol;
   /** The GET route that returns a node's state, whether it reads all fields at one moment, and its own names for Raft's. */
   readonly state?: string | ({ readonly path: string; readonly atomic?: boolean } & RaftFieldNames);
 }
@@ -112,6 +114,11 @@ export interface ApiOverrides {
   readonly operations?: Readonly<Record<string, OperationOverride | null>>;
   readonly contexts?: Readonly<Record<string, ApiContext>>;
   readonly leader?: { readonly method: 'GET'; readonly path: string } | null;
+}
+
+/** Whether it has an adapter: the user's, or the one that speaks its `protocol`. */
+export function isAdapted({ client, protocol }: Pick<Manifest, 'client' | 'protocol'>): boolean {
+  return (client ?? protocol) !== undefined;
 }
 
 /** Whether a manifest hands both `r` and `w` to its program. */

@@ -179,6 +179,8 @@ export interface System {
   readonly memberHooks?: MemberHooks;
   /** In external programs that follow this model, the first node is the leader, even if no node reports it. */
   readonly firstLeads?: true;
+  /** Only the first node serves clients. */
+  readonly servesAtFirst?: true;
   /** There is never a leader, so faults that target the leader target any node instead. */
   readonly leaderless?: true;
   /**

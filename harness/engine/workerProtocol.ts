@@ -6,22 +6,30 @@ import type { Problem } from '../contract/results.ts';
 import type { RunProgress, RunResult, WorkerSettings } from '../contract/runOptions.ts';
 import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
 import type { SimFlags, SimulateSettings, SimulationResult } from '../contract/simulation.ts';
+import type { ConnectionCheck } from './connectionCheck.ts';
 import { Refusal, type Refused } from './refusal.ts';
 
 /** The worker's file descriptor for reporting a hook that blocks it, which IPC could not deliver. */
 export const overdueDescriptor = 4;
 
 /**
- * What a worker can do instead of a run: find out how a program is used, simulate a test, fail if `sim` refuses some flags, or
+ * What a worker can do instead of a run: find out how a program is used, check the connection to it, simulate a test, fail if `sim` refuses some flags, or
  * measure a phase of a benchmark.
  */
 export type OtherWork =
   | InitRequest
+  | { readonly connection: true; readonly folder: string; readonly mayDownload: true }
   | { readonly campaign: SimulateSettings }
   | { readonly accepts: SimFlags }
   | { readonly bench: object };
 
-export type WorkerResult = RunResult | InitResponse | SimulationResult | 'accepted' | 'measured';
+export type WorkerResult =
+  | RunResult
+  | InitResponse
+  | ConnectionCheck
+  | SimulationResult
+  | 'accepted'
+  | 'measured';
 
 export interface RunRequest {
   readonly kind: 'run';

@@ -1,14 +1,14 @@
 /** What `init` changes in a draft whose trial failed, before it gives up. Pure. */
 import { personPauseSeconds } from '../contract/demonstration.ts';
 import type { Conclusion } from './conclusion.ts';
-import type { Draft } from './draft.ts';
+import { withProposal, type Draft } from './draft.ts';
 
 /** Undefined if nothing is left to try. Each change is made at most once. */
 export function nextAttempt(draft: Draft, { failure, gap }: Conclusion): Draft | undefined {
   if (failure === undefined) return undefined;
-  const { manifest, settings, replaying, otherPorts: [ports, ...otherPorts] = [] } = draft;
-  if (gap === 'operations' || gap === 'calls') {
-    if (replaying !== undefined) return { ...draft, adapter: replaying, replaying: undefined };
+  const { manifest, settings, proposal, otherPorts: [ports, ...otherPorts] = [] } = draft;
+  if (gap === 'operations') {
+    if (proposal !== undefined) return withProposal(draft);
     return ports && { ...draft, manifest: { ...manifest, ports }, otherPorts };
   }
   const wasTyped = settings.start !== undefined || draft.isResumed === true;
@@ -18,9 +18,9 @@ export function nextAttempt(draft: Draft, { failure, gap }: Conclusion): Draft |
   return { ...draft, manifest: { ...manifest, startPauseSeconds: personPauseSeconds } };
 }
 
-/** How far a trial got: to the start, to the requests, to replication, or to its end. */
-export function progressOf({ failure, gap }: Conclusion): number {
+/** How far a trial got: to the start, to the requests, to their replies or replication, or to its end. */
+export function progressOf({ failure, gap, unsure }: Conclusion): number {
   if (failure === undefined) return 3;
-  if (gap === undefined) return 0;
-  return gap === 'setup' ? 2 : 1;
+  if (gap === 'setup' || unsure !== undefined) return 2;
+  return gap === undefined ? 0 : 1;
 }

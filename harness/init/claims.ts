@@ -53,7 +53,8 @@ export function claimNotes(manifest: Manifest, isChosen: boolean, language: Lang
   const { model } = manifest;
   const levels = levelsOf(manifest);
   const isFresh = levels.some((level) => implies(level, 'regular'));
-  const readers = isProxied(manifest) ? message('init.through-proxy') : message('init.at-every-node');
+  const direct = manifest.clients === 'leader' ? 'init.at-first' : 'init.at-every-node';
+  const readers = message(isProxied(manifest) ? 'init.through-proxy' : direct);
   const claim = [
     message(isFresh ? 'init.fresh-claim' : 'init.stale-claim', { model, readers }),
     ...levels.map((level) => `  ${defined(level, language)}`),

@@ -1,12 +1,11 @@
 /** Turns the findings of a trial into the fields of the manifest, and into what the user should know about them. Pure. */
 import { fieldsOf } from '../base/json.ts';
 import type { ApiOverrides, Manifest } from '../contract/submission.ts';
-import { runsOwnClient } from '../targets/submission/adapter.ts';
 import { isProxied, nodesDefault } from '../targets/submission/asModel.ts';
 import { joined, message, type Phrase } from '../contract/messages/index.ts';
 import { updateRouteOf } from './builtInApis.ts';
-import type { Gap } from './adapterTemplate.ts';
 import type { Draft } from './draft.ts';
+import type { Fact } from './protocol/proposals.ts';
 import { takeoverFields } from './takeoverFields.ts';
 import type { Answer, Mapped, Searched, Unmapped } from '../contract/initTrial.ts';
 
@@ -15,12 +14,11 @@ export interface Conclusion {
   readonly notes: readonly Phrase[];
   /** Why the manifest does not work yet. */
   readonly failure?: Phrase;
-  /** What an adapter has to supply. */
-  readonly gap?: Gap;
-  /** The program speaks neither HTTP nor gRPC. */
-  readonly isPlainTcp?: boolean;
-  /** The program throws on the user's own requests, which no adapter can mend. */
-  readonly hasThrown?: boolean;
+  /** `operations`: no write and read were found. `setup`: the nodes did not form a cluster. */
+  readonly gap?: 'operations' | 'setup';
+  /** What the replies were taken to mean, and those of the facts that the user has to state before a trial. */
+  readonly facts?: readonly Fact[];
+  readonly unsure?: readonly Fact[];
 }
 
 /** A client's default limit is a second, and requests take longer under load. */
@@ -38,7 +36,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
   if (findings.kind === 'unmapped') return withoutMapping(draft, findings);
   const { slowestMs, losesData, forgetsSetup = false, writers, missed = [], unserved = {} } = findings;
   const timeoutMs = Math.ceil((3 * slowestMs) / 1000) * 1000;
-  const rate = runsOwnClient(draft.adapter) ? bearableRate(slowestMs) : undefined;
+  const rate = findings.runsClient === true ? bearableRate(slowestMs) : undefined;
   const claim: Partial<Manifest> = settings.model === undefined ? claimOf(manifest, findings) : {};
   const measured = takeoverFields({ ...manifest, ...claim }, findings);
   const isChain = claim.model === 'leader-follower' && !findings.readers.includes(1);
@@ -62,6 +60,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
   };
   const found: Manifest = {
     ...{ ...manifest, ...claim, ...measured.fields },
+    ...(servesAtFirst({ ...manifest, ...claim }, findings) && { clients: 'leader' }),
     ...((losesData === true || forgetsSetup) && { durable: false }),
     ...(slowestMs > slowMs && { timeoutMs }),
     ...(rate && {
@@ -98,6 +97,13 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
   };
 }
 
+/** Followers that may take over serve clients sooner or later, so the others must have accepted no write without the first. */
+function servesAtFirst(manifest: Manifest, { writers, readers, behind, takeover }: Mapped): boolean {
+  const isNeeded = takeover?.needed === 1 && takeover.heir === undefined;
+  const isAlone = [...writers, ...readers, ...behind].every((number) => number === 1);
+  return manifest.model === 'leader-follower' && hasSeveralEntrances(manifest) && isNeeded && isAlone;
+}
+
 function withoutMapping(draft: Draft, findings: Searched & Unmapped): Conclusion {
   const step = message(findings.step === 'read' ? 'init.read-failed' : 'init.write-failed');
   const name = /"(causal[-_]?\w+)":.* → /i.exec(findings.exchanges.join('\n'))?.[1];
@@ -107,7 +113,6 @@ function withoutMapping(draft: Draft, findings: Searched & Unmapped): Conclusion
     notes: unfinishedNotes(draft, findings),
     failure: joined([step, ...findings.exchanges, ...cause], '\n  '),
     gap: 'operations',
-    isPlainTcp: findings.speaksHttp === false && draft.candidates === undefined,
   };
 }
 
@@ -138,9 +143,13 @@ function routeNotes({ operations }: ApiOverrides): readonly Phrase[] {
 }
 
 /** Only the user knows whether the same response may also report a failure. */
-function missingKeyNotes({ unclearMissing, learntMissing }: Mapped, { client }: Manifest): readonly Phrase[] {
+function missingKeyNotes(
+  { unclearMissing, learntMissing }: Mapped,
+  { client, protocol }: Manifest,
+): readonly Phrase[] {
   if (learntMissing !== undefined) return [message('init.learnt-missing', { exchange: learntMissing })];
   if (unclearMissing === undefined) return [];
+  if (protocol?.read !== undefined) return [message('init.state-missing', { exchange: unclearMissing })];
   return [
     message(client === undefined ? 'init.unclear-missing' : 'init.adapter-missing', {
       exchange: unclearMissing,
@@ -175,8 +184,8 @@ export function claimOf(
   manifest: Manifest,
   { writers, readers }: Pick<Mapped, 'writers' | 'readers'>,
 ): Pick<Manifest, 'model' | 'options'> {
-  const { model } = manifest;
-  const onlyFirstWrites = hasSeveralEntrances(manifest) && writers.join() === '1';
+  const { model, options } = manifest;
+  const onlyFirstWrites = hasSeveralEntrances(manifest) && !options?.['resolve'] && writers.join() === '1';
   const chosen = model === 'eventual' && onlyFirstWrites ? 'leader-follower' : model;
   const reads = chosen === 'raft' ? 'follower' : 'any';
   const hasFollowers = chosen === 'raft' || chosen === 'leader-follower';

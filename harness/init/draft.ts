@@ -4,6 +4,7 @@ import { models } from '../../nodes/index.ts';
 import type { JsonObject } from '../base/json.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { BuiltInApi, Candidates } from '../contract/initTrial.ts';
+import type { ReplyFacts } from '../contract/protocol.ts';
 import type { Manifest } from '../contract/submission.ts';
 import { parseCommand } from '../text/commandText.ts';
 import { manifestProblems, manifestSchemaProblems } from '../targets/submission/manifest.ts';
@@ -15,8 +16,10 @@ import { unfollowedIn } from './compose/unfollowed.ts';
 import { portsIn } from './demonstration/pasted.ts';
 import type { Layout } from './layout.ts';
 import { Project } from './project.ts';
+import type { Fact, Proposal } from './protocol/proposals.ts';
 
-export interface InitSettings extends Partial<Pick<Manifest, 'model' | 'nodes' | 'ports' | 'hosts'>> {
+export interface InitSettings
+  extends ReplyFacts, Partial<Pick<Manifest, 'model' | 'nodes' | 'ports' | 'hosts'>> {
   /** Command lines, as typed in a shell. */
   readonly run?: string;
   readonly build?: string | undefined;
@@ -47,17 +50,27 @@ export interface Draft {
   readonly refuted?: readonly BuiltInApi[];
   /** Why no mapping can describe the demonstrated client. */
   readonly unmappable?: Phrase | undefined;
-  /** The text of an adapter that repeats demonstrated requests, with which the trial runs. */
-  readonly adapter?: string | undefined;
-  /** The text of one that also writes and reads, for the case that no mapping works. */
-  readonly replaying?: string | undefined;
+  /** For the case that no mapping works. */
+  readonly proposal?: Proposal | undefined;
+  /** Those of the proposal that is in the manifest. */
+  readonly facts?: readonly Fact[];
   readonly otherPorts?: Layout['otherPorts'];
   readonly published?: Layout['published'];
-  /** The manifest was there already, with the user's adapter. */
+  /** The manifest was there already, with an adapter or a `protocol`. */
   readonly isResumed?: boolean;
   /** The `RUN` steps of its Dockerfiles. */
   readonly steps?: readonly string[];
   readonly notes: readonly Phrase[];
+}
+
+/** Moves the proposal, if there is one, into the manifest. Throws UsageError. */
+export function withProposal({ proposal, ...draft }: Draft): Draft {
+  if (proposal === undefined) return draft;
+  const { manifest, settings } = draft;
+  const hasSiblings = proposal.hasSiblings && (settings.model ?? 'eventual') === 'eventual';
+  const claim = hasSiblings && { model: 'eventual', options: { resolve: 'siblings' } };
+  const protocol = { ...proposal.protocol, ...manifest.protocol };
+  return { ...draft, manifest: checked({ ...manifest, ...claim, protocol }), facts: proposal.facts };
 }
 
 /** Throws UsageError. */

@@ -1,10 +1,9 @@
-/** What `init` does with a manifest that is there already: replace its own draft, or go on through the adapter. */
+/** What `init` does with a manifest that is there already: replace its own draft, or go on through its adapter or `protocol`. */
 import { createHash } from 'node:crypto';
-import { dirname, resolve } from 'node:path';
 import { isObject } from '../base/json.ts';
 import { orElse } from '../base/orElse.ts';
+import type { Protocol, ReplyFacts } from '../contract/protocol.ts';
 import type { Manifest } from '../contract/submission.ts';
-import { isUnfinished } from '../targets/submission/adapter.ts';
 import { parseHandwritten } from '../targets/submission/handwrittenJson.ts';
 import { readManifest } from '../targets/submission/manifestFile.ts';
 import { paced } from './demonstration/pasted.ts';
@@ -25,7 +24,8 @@ export function markedAsDraft(manifest: Manifest, isModelGuessed: boolean): Mani
 }
 
 export function hasAdapter(file: string): boolean {
-  return typeof manifestIn(file)?.client === 'string';
+  const { client, protocol } = manifestIn(file) ?? {};
+  return typeof client === 'string' || protocol?.write !== undefined;
 }
 
 export function isUneditedDraft(file: string): boolean {
@@ -33,20 +33,26 @@ export function isUneditedDraft(file: string): boolean {
   return manifest !== undefined && manifest.draft?.checksum === checksumOf(manifest);
 }
 
-/** Undefined if the flags describe the cluster anew, or if the manifest has no adapter. Throws UsageError. */
-export function resumedDraft(file: string, flags: InitSettings, hasComposeFile: boolean): Draft | undefined {
+/** A stated fact also replaces what limited its guess. */
+function withStated(protocol: Protocol, { written, value, missing }: ReplyFacts): Protocol {
+  const dropped = [written && 'writtenWith', missing && 'probablyMissing'];
+  const kept = Object.fromEntries(Object.entries(protocol).filter(([name]) => !dropped.includes(name)));
+  return { ...kept, ...(written && { written }), ...(value && { value }), ...(missing && { missing }) };
+}
+
+/** Undefined if the flags describe the cluster anew, or if the manifest has neither. Throws UsageError. */
+export function resumedDraft(file: string, flags: InitSettings): Draft | undefined {
   const { start, run, compose, client, nodes, ports, hosts, build, inMemory } = flags;
   const found = manifestIn(file);
   const isAnew = [start, run, compose, client, nodes, ports, hosts].some((flag) => flag !== undefined);
-  if (isAnew || typeof found?.client !== 'string') return undefined;
-  // The user may have mended the program instead of the adapter.
-  if (hasComposeFile && isUnfinished(resolve(dirname(file), found.client))) return undefined;
+  if (isAnew || found === undefined || !hasAdapter(file)) return undefined;
   const { draft, options = {}, ...fields } = found;
   // As in a first attempt, a model that the user names is claimed in full.
   const { reads: _reads, ...otherOptions } = options;
   const kept = flags.model === undefined ? options : otherOptions;
   const manifest = checked({
     ...fields,
+    ...(found.protocol && { protocol: withStated(found.protocol, flags) }),
     model: flags.model ?? found.model,
     ...(Object.keys(kept).length > 0 && { options: kept }),
     ...(build !== undefined && { build: buildCommand(build) }),

@@ -1,9 +1,8 @@
 /** `ordeal init`: tries a draft of submission.json, and writes what the trial confirmed. */
-import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { JsonObject } from '../base/json.ts';
-import { orElse } from '../base/orElse.ts';
 import { Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { Manifest } from '../contract/submission.ts';
@@ -20,7 +19,6 @@ import {
   type Phrase,
 } from '../contract/messages/index.ts';
 import { builtInsFor, updateRouteOf, withBuiltIn } from './builtInApis.ts';
-import { adapterTemplate, tcpTemplate } from './adapterTemplate.ts';
 import { nextAttempt, progressOf } from './attempts.ts';
 import { candidatesIn } from './candidates.ts';
 import { claimNotes } from './claims.ts';
@@ -34,16 +32,6 @@ import { isTakeoverOpen } from './takeoverFields.ts';
 import { simulationNotes } from './simulation.ts';
 import type { BuiltInApi, Findings, Recognised, Restarted, Searched } from '../contract/initTrial.ts';
 import { askWorker, runInWorker } from '../engine/worker.ts';
-
-export interface InitResult extends Conclusion {
-  /** The name of the adapter to fill in. */
-  readonly adapter?: string;
-}
-
-interface Tried extends Conclusion {
-  /** The text of the adapter that `init` made for this trial. */
-  readonly recorded?: string | undefined;
-}
 
 /** Each run reveals the first mistake of each operation: its route, then its body or its result. */
 const runsMax = 6;
@@ -65,65 +53,32 @@ export async function tryAndWrite(
   draft: Draft,
   language: Language,
   signal: AbortSignal,
-): Promise<InitResult> {
-  const { recorded, ...conclusion } = await tryDraft(folder, draft, signal);
+): Promise<Conclusion> {
+  const conclusion = await tryDraft(folder, draft, signal);
   if (signal.aborted) throw new Interrupted(message('init.interrupted'));
-  const { gap } = conclusion;
-  const template =
-    recorded === undefined && draft.isResumed !== true ? templateFor(conclusion, language) : undefined;
-  const text = recorded ?? template;
+  const { gap, manifest } = conclusion;
   const { description } = draft.settings;
   const file = description?.file ?? join(folder, manifestName);
-  const client = text && writeAdapter(dirname(file), text);
-  const adapter = template && client;
-  const manifest = { ...conclusion.manifest, ...(client && { client }) };
   if (conclusion.failure === undefined) writeManifest(file, manifest);
   // A resumed manifest may hold the user's edits, so it must not become a draft.
   else if (draft.isResumed !== true)
     writeManifest(file, markedAsDraft(manifest, draft.settings.model === undefined));
   const { startPauseSeconds: seconds } = manifest;
   const notes = [
-    ...(recorded === undefined ? [] : [message('init.recorded', { file: client! })]),
     ...(seconds === undefined ? [] : [message('init.paced', { seconds })]),
     ...conclusion.notes,
     ...(description === undefined && (conclusion.failure === undefined || gap === 'setup')
       ? claimNotes(manifest, draft.settings.model === undefined, language)
       : []),
-    ...(conclusion.failure === undefined ? simulationNotes(folder, manifest, recorded) : []),
+    ...(conclusion.failure === undefined ? simulationNotes(folder, manifest) : []),
   ];
-  return { ...conclusion, manifest, notes, ...(adapter && { adapter }) };
-}
-
-function templateFor(
-  { gap, manifest, isPlainTcp, hasThrown }: Conclusion,
-  language: Language,
-): string | undefined {
-  if (gap === undefined || hasThrown === true) return undefined;
-  return isPlainTcp === true
-    ? tcpTemplate(language)
-    : adapterTemplate(gap, manifest.model === 'crdt', language);
+  return { ...conclusion, notes };
 }
 
 export function writeManifest(file: string, manifest: Manifest): void {
   // It may be a link to another of the user's files.
   rmSync(file, { force: true });
   writeFileSync(file, `${formatJson(manifest as unknown as JsonObject)}\n`);
-}
-
-/** Takes the first name that is free, or that has this text already. */
-function writeAdapter(folder: string, text: string): string {
-  for (let number = 1; ; number++) {
-    const name = number === 1 ? 'adapter.mjs' : `adapter-${number}.mjs`;
-    const file = join(folder, name);
-    if (lstatSync(file, { throwIfNoEntry: false }) === undefined) writeFileSync(file, text, { flag: 'wx' });
-    if (
-      orElse(
-        () => statSync(file).size === Buffer.byteLength(text) && readFileSync(file, 'utf8') === text,
-        false,
-      )
-    )
-      return name;
-  }
 }
 
 /** The settings of a trial, which runs on a copy of the program. */
@@ -138,10 +93,9 @@ function inSubfolder(settings: TrialSettings, name: string): TrialSettings {
   return { ...settings, out: join(settings.out, name) };
 }
 
-async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Promise<Tried> {
+async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
   const { manifest, unmappable } = draft;
-  if (unmappable !== undefined)
-    return { manifest, notes: [], failure: unmappable, gap: 'operations', isPlainTcp: true };
+  if (unmappable !== undefined) return { manifest, notes: [], failure: unmappable, gap: 'operations' };
   const why = whyNoNamespaces();
   if (why !== null && manifest.hosts !== undefined)
     return {
@@ -163,7 +117,7 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
       ...(description && { sandbox: true, manifest: join(description.trialFolder, manifestName) }),
     };
     const { notes, ...conclusion } = await tryAttempts(settings, draft, signal);
-    keepsLogs = conclusion.failure !== undefined && !signal.aborted;
+    keepsLogs = conclusion.failure !== undefined && conclusion.unsure === undefined && !signal.aborted;
     const unconfined = why === null ? [] : [message('init.unconfined', { why })];
     return {
       ...conclusion,
@@ -175,10 +129,11 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
 }
 
 /** Returns the first of the attempts that got furthest. */
-async function tryAttempts(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Tried> {
-  const client = draft.adapter && writeAdapter(dirname(settings.manifest), draft.adapter);
-  const manifest = { ...draft.manifest, ...(client && { client }) };
-  const tried = { ...(await tryIn(settings, { ...draft, manifest }, signal)), recorded: draft.adapter };
+async function tryAttempts(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
+  const { manifest, facts = [] } = draft;
+  const unsure = facts.filter(({ name, isSure }) => !isSure && name !== 'missing');
+  if (unsure.length > 0) return { manifest, notes: [], failure: message('init.unsure'), facts, unsure };
+  const tried = { ...(await tryIn(settings, draft, signal)), facts };
   const next = signal.aborted ? undefined : nextAttempt(draft, tried);
   if (next === undefined) return tried;
   const again = await tryAttempts(inSubfolder(settings, 'again'), next, signal);
@@ -192,17 +147,14 @@ function explained(conclusion: Conclusion, draft: Draft, findings: Searched, out
   if (conclusion.failure === undefined) return conclusion;
   const errors = nodeErrorsIn(out);
   const isUnmapped = findings.kind === 'unmapped';
-  const isDemonstrated = draft.candidates?.areDemonstrated === true;
   const ports = (draft.otherPorts ?? []).flat().filter((port) => !draft.manifest.ports?.includes(port));
-  const lacksClient = draft.settings.start !== undefined && (draft.settings.client ?? []).length === 0;
+  const lacksClient = draft.isResumed !== true && (draft.settings.client ?? []).length === 0;
   const notes = [
     ...errors.map(({ node, line }) => message('init.printed', { node, line })),
     ...(isUnmapped && ports.length > 0 ? [message('init.other-ports', { ports: ports.join(', ') })] : []),
     ...(isUnmapped && lacksClient ? [message('init.show-client')] : []),
   ];
-  const hasFailed = isUnmapped && isDemonstrated && findings.hasServerError === true;
-  const hasThrown = hasFailed && errors.some(({ isException }) => isException);
-  return { ...conclusion, notes: [...notes, ...conclusion.notes], hasThrown };
+  return { ...conclusion, notes: [...notes, ...conclusion.notes] };
 }
 
 async function findingsOf(
@@ -314,7 +266,7 @@ async function tryGrpc(settings: TrialSettings, draft: Draft, signal: AbortSigna
   ];
   const claim = draft.settings.model === undefined && claimOf(draft.manifest, { writers: [], readers: [] });
   const manifest = { ...draft.manifest, ...claim, proto: services[0]!.proto };
-  return { manifest, notes: refusals, failure: joined(lines, '\n  '), gap: 'calls' };
+  return { manifest, notes: refusals, failure: joined(lines, '\n  '), gap: 'operations' };
 }
 
 /** Counters and kv.proto have no routes for keys. They get the changes that make a directed test pass. */

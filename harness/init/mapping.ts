@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../base/ids.ts';
-import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
+import { fieldsOf, isObject, type JsonObject } from '../base/json.ts';
 import { withNumbers } from '../client/foreignResponses.ts';
 import type { Action } from '../contract/action.ts';
 import type { ApiOperation, ApiProfile, DeclaredRefusals } from '../contract/apiProfile.ts';
@@ -89,8 +89,6 @@ export class MappingSearch {
       kind: 'unmapped',
       step: accepted === undefined ? 'write' : 'read',
       exchanges: telling.slice(0, exchangesMax).map((probe) => this.describe(probe)),
-      speaksHttp: [...this.seen.values()].some(({ response }) => response.kind === 'answer'),
-      hasServerError: failed.some((probe) => [500, 'broken'].includes(statusOf(probe))),
     };
   }
 
@@ -238,10 +236,11 @@ export class MappingSearch {
     const [first, second] = [this.prober.newKey(), this.prober.newKey()];
     const expected = new Map<string, number>();
     let slowestMs = 0;
-    const succeeds = async (probing: Promise<Probe>, result: Json): Promise<boolean> => {
+    const succeeds = async (probing: Promise<Probe>, result: number | null): Promise<boolean> => {
       const { outcome, tookMs } = await probing;
       slowestMs = Math.max(slowestMs, tookMs);
-      return outcome.kind === 'ok' && outcome.result === result;
+      if (outcome.kind !== 'ok') return false;
+      return [fieldsOf(outcome.result)['values'] ?? outcome.result].flat().includes(result);
     };
     for (const key of [first, second, first]) {
       const value = this.prober.newValue();

@@ -8,8 +8,6 @@ import { printedBy } from '../targets/submission/sources.ts';
 export interface NodeError {
   readonly node: string;
   readonly line: string;
-  /** As opposed to a line of the log that only mentions a failure. */
-  readonly isException: boolean;
 }
 
 const exception = /\b\w+(Error|Exception)\b|\bpanic(ked)?\b/;
@@ -35,8 +33,7 @@ export function nodeErrorsIn(folder: string): readonly NodeError[] {
       .filter((line) => !noise.test(line) && !peerStopped.test(line));
     const line =
       lines.findLast((each) => exception.test(each)) ?? lines.findLast((each) => complaint.test(each));
-    if (line === undefined) return [];
-    return [{ node, line: line.trim().slice(0, lineLengthMax), isException: exception.test(line) }];
+    return line === undefined ? [] : [{ node, line: line.trim().slice(0, lineLengthMax) }];
   });
   return errors.slice(0, errorsMax);
 }

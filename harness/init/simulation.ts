@@ -6,10 +6,11 @@ import { Unsupported, UnsupportedInLanguage } from '../guests/machine.ts';
 import { missingForNative } from '../guests/native/installation.ts';
 import { unwrapped } from '../guests/wrappers.ts';
 import { message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
-import { runsOwnClient } from '../targets/submission/adapter.ts';
+import { hasOwnClient } from '../targets/submission/adapter.ts';
 
-export function simulationNotes(folder: string, manifest: Manifest, adapter?: string): readonly Phrase[] {
-  if (runsOwnClient(adapter)) return [message('init.not-simulated', { what: message('init.own-client') })];
+export function simulationNotes(folder: string, manifest: Manifest): readonly Phrase[] {
+  if (hasOwnClient({ folder, manifest }))
+    return [message('init.not-simulated', { what: message('init.own-client') })];
   const { run, proxy, processes = [{}, { ...proxy }] } = manifest;
   try {
     for (const own of processes) {

@@ -4,7 +4,7 @@ import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { RunningCluster, StartContext } from '../targets/systemUnderTest.ts';
-import { loadAdapter } from '../targets/submission/adapter.ts';
+import { hasOwnClient, loadAdapter } from '../targets/submission/adapter.ts';
 import { adapterFile } from '../targets/submission/trust.ts';
 import { planTest } from '../engine/planTest.ts';
 import type { BuiltInApi, Findings, Mapped, TrialRequest } from '../contract/initTrial.ts';
@@ -18,7 +18,7 @@ import {
 } from './durability.ts';
 import { MappingSearch } from './mapping.ts';
 import { Prober, type Probe } from './prober.ts';
-import { protocolAt } from './protocol.ts';
+import { protocolAt } from './portProtocol.ts';
 import { supportOf } from './recognition.ts';
 import { followValue, hasTraffic } from './spread.ts';
 import { measureTakeover, type Serving } from './takeover.ts';
@@ -72,6 +72,7 @@ export async function tryProgram(
       api: isAdapted ? { ...(mapping.api.values && { values: mapping.api.values }) } : mapping.api,
       ...spread,
       unfinished,
+      runsClient: hasOwnClient(config.submission!),
       unclearMissing: mapping.unclearMissing,
       learntMissing: mapping.unlearnt?.unclearMissing,
       slowestMs: Math.max(
@@ -109,15 +110,15 @@ async function speaksOnlyGrpc(
 /** No run repeats an adapter's `setup`. Nodes that forget it need an operator after a crash, which is no bug of their protocol. */
 async function tryRestart(
   { cluster, prober, profile }: Serving,
-  config: RunConfig,
+  { submission }: RunConfig,
   readyMs: number,
   written: Written,
   { readers }: Pick<Mapped, 'readers'>,
 ): Promise<Pick<Mapped, 'losesData' | 'forgetsSetup'>> {
   const answer = await losesData(cluster, prober, await storeSample(prober, profile, written), readyMs);
   if (answer === true || cluster.nodes.some((node) => cluster.isDown(node))) return { losesData: answer };
-  const adapter = config.submission && adapterFile(config.submission);
-  const hasSetup = adapter !== undefined && (await loadAdapter(adapter)).setup !== undefined;
-  const forgetsSetup = hasSetup && !(await formsAgain(prober, profile, readers.length, readyMs));
+  const file = adapterFile(submission!);
+  const { setup } = file === undefined ? (submission!.manifest.protocol ?? {}) : await loadAdapter(file);
+  const forgetsSetup = setup !== undefined && !(await formsAgain(prober, profile, readers.length, readyMs));
   return { losesData: forgetsSetup ? false : answer, forgetsSetup };
 }

@@ -7,7 +7,7 @@ import { joined, message, phraseOf, withCoded, type Phrase } from '../contract/m
 import type { Recorded } from '../contract/recorded.ts';
 import type { Addition, Gap } from '../contract/results.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import { claimsClockSkew } from '../contract/submission.ts';
+import { claimsClockSkew, type Manifest } from '../contract/submission.ts';
 import { unknownVerdict, type Verdict } from '../contract/verdict.ts';
 import { assumptionOf, withoutAssumedRefusals } from '../history/assumedRefusals.ts';
 import type { History } from '../history/columns/history.ts';
@@ -95,7 +95,9 @@ export function checkStated(
   if (history.events.assumed === undefined || violated.length === 0) return assuming;
   const stated = { ...check(withoutAssumedRefusals(history)), history };
   const assumption = assumptionOf(history, violated[0]!.anomalies[0]?.ops ?? []);
-  return unlessAssumed(assuming, stated, assumption, manifest);
+  const missing = (manifest as Partial<Manifest> | undefined)?.protocol?.probablyMissing;
+  const statedBy = missing === undefined ? assumption.statedBy : { protocol: { missing } };
+  return unlessAssumed(assuming, stated, { ...assumption, statedBy }, manifest);
 }
 
 /** Whether the run skews the clocks of a program that has not claimed to survive that. Only a stored schedule does. */

@@ -6,7 +6,6 @@ import type { Budget } from '../checkers/checker.ts';
 import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
 import { kindReports } from '../checkers/operationKinds.ts';
 import { outcomesOf } from '../checkers/stats.ts';
-import { discardWarnings } from '../client/discarded.ts';
 import { distinct, message, phrase, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { foundAnotherValue } from '../contract/operationError.ts';
 import type { Recorded } from '../contract/recorded.ts';
@@ -40,7 +39,7 @@ import type { RunFacts } from './evidence/scene.ts';
 import { servedIn } from './evidence/service.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
-import { hiddenViolationGap } from './hiddenViolation.ts';
+import { hiddenViolationGap, unreadWarnings } from './hiddenViolation.ts';
 import { untestedIn } from './untested.ts';
 import { settlingWriteOrder } from './openWriteOrder.ts';
 import { quietErrorWarnings } from './quietErrors.ts';
@@ -219,7 +218,7 @@ function warningsOfChecks(
   return [
     ...singleNodeWarnings(checkers.get('convergence')),
     ...rejectionWarnings(checkers.get('stats')),
-    ...discardWarnings(input.history, observers, input.observed?.replyPatterns),
+    ...unreadWarnings(input.history, observers, input.observed?.replyPatterns),
     ...quietErrorWarnings(input.history, input, observers),
   ];
 }

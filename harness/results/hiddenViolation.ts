@@ -3,7 +3,7 @@
  * as served (client/readings.ts), and the history is checked again. If it still passes, they hide nothing. If not, the verdict
  * is unknown, since only the user can say what they mean.
  */
-import { discardedIn, quotationOf } from '../client/discarded.ts';
+import { discardedIn, discardWarnings, quotationOf } from '../client/discarded.ts';
 import { readingsOf, type Reading } from '../client/readings.ts';
 import type { ReplyPatterns } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
@@ -34,6 +34,16 @@ export function hiddenViolationGap(
   });
   const operations = [...new Set(examples.map(({ completion }) => completion.f))];
   return withCoded({ code: 'unread-replies', owner: 'setup', text, operations });
+}
+
+/** The warnings about replies that clients could not read. */
+export function unreadWarnings(
+  history: readonly Op[],
+  observers: readonly string[] | undefined,
+  patterns: ReplyPatterns | undefined,
+): readonly Phrase[] {
+  const readings = readingsOf(history, discardedIn(history, ['read'], patterns), patterns);
+  return discardWarnings(history, observers, patterns, new Set(readings.map(({ completion }) => completion)));
 }
 
 function withReadings(history: readonly Op[], readings: readonly Reading[]): readonly Op[] {

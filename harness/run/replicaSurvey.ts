@@ -41,6 +41,8 @@ interface Answer extends Question {
 type Finding = 'value' | 'empty' | 'empty-or-no-route' | 'other' | 'unclear';
 
 const samplesMax = 3;
+/** Enough that a shard rarely lacks them all. */
+const adapterSamplesMax = 6;
 const attemptsMax = 3;
 const pauseMs = 250;
 
@@ -62,13 +64,12 @@ export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly Node
     );
   const proven = nodesWith('value');
   if (proven.length === 0) return [];
+  // Nothing states that each node holds each key. One that has only some may be a shard.
+  const lacking = nodesWith('empty-or-no-route');
+  if (run.profile.isTranslated === true && proven.some((node) => lacking.includes(node))) return [];
   const hasProvenRole = (node: NodeId): boolean =>
     proven.some((other) => (other === run.fixedLeader) === (node === run.fixedLeader));
-  const serving = new Set([
-    ...proven,
-    ...nodesWith('empty'),
-    ...nodesWith('empty-or-no-route').filter(hasProvenRole),
-  ]);
+  const serving = new Set([...proven, ...nodesWith('empty'), ...lacking.filter(hasProvenRole)]);
   const doubtful = answers.filter(
     (one) => !serving.has(one.node) && findingOf(run, one) === 'empty-or-no-route',
   );
@@ -96,7 +97,7 @@ function samplesIn({ history, workload, profile }: FinishedRun): readonly Sample
     if (completion?.type === 'ok' && observers.includes(invocation.f))
       lastReads.set(invocation.key, { invocation, value: completion.value });
   const found = [...lastReads.values()].filter(({ value }) => value !== null);
-  return found.slice(0, samplesMax).map((read) => {
+  return found.slice(0, profile.isTranslated === true ? adapterSamplesMax : samplesMax).map((read) => {
     const action = workload.action(read.invocation, serviceOf(profile));
     return { ...read, action, request: toWire(profile, action) };
   });

@@ -163,7 +163,8 @@ export class RunParts implements DirectedRun {
     const quietMs = this.options.quietMs ?? 0;
     const showsFollowing = state?.raft !== undefined || testsReferenceModel(config);
     return new Recovery({
-      nodes: () => (description.roster.fronts.length > 0 ? this.entrances : this.faults.nodes),
+      nodes: () =>
+        this.entrances.length < description.roster.all.length ? this.entrances : this.faults.nodes,
       down: () => this.faults.down,
       profile,
       // A probe is a read, which could refresh what a node has cached.

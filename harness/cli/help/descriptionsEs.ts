@@ -95,6 +95,9 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   "the program's folder": 'la carpeta del programa',
   'command with which you start a node or the cluster; repeatable':
     'comando con el que arrancas un nodo o el clúster; repetible',
+  'the reply that acknowledges a write': 'la respuesta que confirma una escritura',
+  "where a reply has the value: 'VALUE (\\S+)'": "dónde tiene el valor una respuesta: 'VALUE (\\S+)'",
+  'the reply to a read of a missing key': 'la respuesta al leer una clave inexistente',
   'commands that write a key, then read it; repeatable':
     'comandos que escriben una clave y luego la leen; repetible',
   'the reference model that your program implements': 'el modelo de referencia que implementa tu programa',
@@ -304,7 +307,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'List models, options, bugs, workloads, faults and guarantees':
     'Enumera modelos, opciones, errores, cargas de trabajo, fallos y garantías',
   'show the details of this name, or of: {}': 'muestra los detalles de este nombre, o de: {}',
-  'Check which features this machine supports': 'Comprueba qué funciones admite esta máquina',
+  'Check which features this machine supports, or the connection to a program':
+    'Comprueba qué funciones admite esta máquina, o la conexión con un programa',
   "Undo any fault that remains on a test's hosts": 'Deshace los fallos que queden en los hosts de una prueba',
   'a test with hosts': 'una prueba con hosts',
   'an option of the test, if its hosts depend on it':

@@ -196,8 +196,8 @@ export class FunctionRun implements PlannedRun {
 }
 
 function lacksApi({ submission }: RunnerOptions['config']): boolean {
-  const { model, api, client } = submission?.manifest ?? {};
-  return model === noModelName && api === undefined && client === undefined;
+  const { model, api, client, protocol } = submission?.manifest ?? {};
+  return model === noModelName && (api ?? client ?? protocol) === undefined;
 }
 
 function participantsOf({ all, fronts, roles }: Roster): readonly Participant[] {

@@ -41,6 +41,7 @@ const interfaceRules: readonly string[] = [
   'ports',
   'processes',
   'proto',
+  'protocol',
   'proxy',
   'run',
   'sharedFolder',

@@ -44,6 +44,7 @@ export const manifestOwners: Owners<Manifest> = {
   clients: 'teacher',
   sharedFolder: 'teacher',
   client: 'teacher',
+  protocol: 'teacher',
   // It switches invariants on. If the rubric asks for it, the student may say where it is.
   state: 'teacher',
 

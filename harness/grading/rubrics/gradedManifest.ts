@@ -81,11 +81,11 @@ function withRoutesUnder(model: string, manifest: Manifest): Manifest {
 }
 
 /** Whether the rubric says where the routes are. The student's `api` then counts for nothing. */
-export function statesRoutes({ api, client }: ProgramRules): boolean {
+export function statesRoutes({ api, client, protocol }: ProgramRules): boolean {
   if (api === undefined) return false;
   const { operations = {}, ...others } = studentsApi(overridesOf({ api }));
   const parts = [others, ...Object.values(operations)].flatMap((part) => Object.keys(part ?? {}));
-  return parts.length > 0 || client !== undefined;
+  return parts.length > 0 || (client ?? protocol) !== undefined;
 }
 
 /** The manifest's routes, with the rubric's refusals and without the operations that it removes. */

@@ -126,8 +126,11 @@ function claimedManifest(own: Manifest, crashes: boolean): Manifest {
 
 /** An adapter runs inside the grader, so none is loaded from a submission's folder. */
 function ownAdapterIn({ manifest, manifestFile }: Submission, rules: ProgramRules): Withholding | undefined {
-  const { client } = manifest;
-  if (client === undefined || (manifestFile ?? rules.client) !== undefined) return undefined;
+  const { client, protocol } = manifest;
+  if (protocol !== undefined && (manifestFile ?? rules.client ?? rules.protocol) === undefined)
+    return { why: inEveryLanguage(message('protocol.untrusted')), cause: { kind: 'adapter' } };
+  if (client === undefined || (manifestFile ?? rules.client ?? rules.protocol) !== undefined)
+    return undefined;
   return { why: inEveryLanguage(message('grading-refuses-adapter', { client })), cause: { kind: 'adapter' } };
 }
 

@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClientRecord, Demonstration, Listener } from '../../contract/demonstration.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
+import { replyFacts, type SetupRequest } from '../../contract/protocol.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { askWorker } from '../../engine/worker.ts';
 import { isolatedCommand } from '../../runtime/netns/isolation.ts';
@@ -14,13 +15,14 @@ import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { build, packagesFor } from '../../targets/submission/build.ts';
 import { sourcesIn } from '../../targets/submission/sources.ts';
 import { copyFolder } from '../../targets/submission/workingCopies.ts';
-import { buildCommand, checked, manifestOf, type Draft, type InitSettings } from '../draft.ts';
+import { buildCommand, checked, manifestOf, withProposal, type Draft, type InitSettings } from '../draft.ts';
 import { copyProgram } from '../project.ts';
-import { http2Preface } from '../protocol.ts';
+import { http2Preface } from '../portProtocol.ts';
 import { builtInApis, updateRouteOf } from '../builtInApis.ts';
 import { joined, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import { adapterText, type SetupRequest } from '../replay/adapterText.ts';
-import { isHttp, returnsValue } from '../replay/templates.ts';
+import { isHttp } from '../../targets/submission/protocol/socket.ts';
+import { patternOf, propose } from '../protocol/proposals.ts';
+import { returnsValue, withoutFraming } from '../protocol/templates.ts';
 import { layoutOf } from './cluster.ts';
 import { fixedFilesOf, launchOf, type Stage } from './launch.ts';
 import { isRequest, joins, paced, withContext } from './pasted.ts';
@@ -126,72 +128,68 @@ function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings, en
   }));
   const layout = layoutOf(members, entranceOf(seen), entranceLeads);
   const setup = setupOf(seen, layout.fields);
-  const client = clientFields(seen, setup.filter(isRepeatable), settings);
+  const repeated = setup.filter(({ to }) => to > 0);
   const sources = sourcesIn(stage.folder);
   const fixedFiles = new Set(servers.flatMap((server) => fixedFilesOf(server, stage)));
-  return {
-    manifest: manifestOf(stage.folder, layout, sources, settings),
+  const manifest = manifestOf(stage.folder, layout, sources, settings);
+  return withClient(seen, {
+    manifest: { ...manifest, ...(repeated.length > 0 && { protocol: { setup: repeated } }) },
     settings,
     sources,
-    ...client,
     otherPorts: layout.otherPorts ?? [],
     notes: [
       ...layout.notes,
       ...setup.map((each) =>
-        message(isRepeatable(each) ? 'demo.setup' : 'demo.setup-left-out', {
-          request: excerpt(each.sent.split(' HTTP/1')[0]!),
+        message(each.to > 0 ? 'demo.setup' : 'demo.setup-left-out', {
+          request: excerpt(each.send.split(' HTTP/1')[0]!),
         }),
       ),
       ...portless.map((command) => message('demo.portless', { command })),
       ...portless.slice(0, 1).map((command) => message('demo.pipe-answers', { command })),
       ...[...fixedFiles].map((file) => message('demo.fixed-file', { file })),
-      ...client.notes,
     ],
-  };
+  });
 }
 
 /** Where the client wrote. */
-export function entranceOf({ takes, replay }: ClientRecord): Listener | undefined {
-  return usageIn(takes)?.entrance ?? replay?.entrance ?? takes.flat()[0];
+export function entranceOf({ takes, samples }: ClientRecord): Listener | undefined {
+  return usageIn(takes)?.entrance ?? samples?.entrance ?? takes.flat()[0];
 }
 
-/** What a draft takes from the client's commands. Throws UsageError or ProgramError. */
-export function clientFields(
-  seen: ClientRecord,
-  setup: readonly SetupRequest[],
-  settings: InitSettings,
-): Pick<Draft, 'candidates' | 'adapter' | 'replaying' | 'unmappable' | 'notes'> {
-  const { takes, replay } = seen;
+/** Adds what the client's commands have shown. Throws UsageError or ProgramError. */
+export function withClient(seen: ClientRecord, draft: Draft): Draft {
+  const { takes, samples } = seen;
+  const { settings } = draft;
   const usage = usageIn(takes);
-  const replaying = replay && adapterText(replay, setup);
-  const isGrpc = takes.flat().some(({ sent }) => sent.startsWith(http2Preface));
-  return {
+  const shown = {
+    ...draft,
     candidates: usage?.candidates,
-    // A mapping is easier to read and to change, so it is tried first.
-    ...(usage === undefined && !isGrpc && replaying !== undefined
-      ? { adapter: replaying }
-      : { adapter: setup.length > 0 ? adapterText(undefined, setup) : undefined, replaying }),
+    proposal: samples && propose(samples, settings),
     unmappable:
-      (usage ?? replay) === undefined && takes.length > 0 ? whyUnmappable(seen, settings) : undefined,
-    notes: usage?.notes ?? [],
+      (usage ?? samples) === undefined && takes.length > 0 ? whyUnmappable(seen, settings) : undefined,
+    notes: [...draft.notes, ...(usage?.notes ?? [])],
   };
+  // A mapping can do more, so it is tried first.
+  const mayMap = usage !== undefined || takes.flat().some(({ sent }) => sent.startsWith(http2Preface));
+  return mayMap && replyFacts.every((name) => settings[name] === undefined) ? shown : withProposal(shown);
 }
 
+/** `to` is 0 if a request cannot be repeated: it did not go to the port for clients, or would be rejected again. */
 function setupOf(
   { setup }: Demonstration,
   { hosts = [], ports = [] }: Pick<Manifest, 'hosts' | 'ports'>,
 ): readonly SetupRequest[] {
-  return setup.flatMap(({ host, port, sent, turns = [], halfCloses = false }) => {
-    const process = ports.findIndex((each, at) => each === port && hosts[at] === host);
+  return setup.flatMap(({ host, port, sent: all, turns = [], halfCloses = false }) => {
+    if (all.startsWith(http2Preface)) return [{ to: 0, send: all }];
+    const to = 1 + ports.findIndex((each, at) => each === port && hosts[at] === host);
     const requests = turns.filter((turn) => turn.sent !== '');
-    const distinct = sent.startsWith(http2Preface) ? requests.slice(0, 1) : requests;
-    return distinct.map((turn) => ({ ...turn, process, halfCloses }));
+    return requests.map(({ sent, received }) => ({
+      to: isHttp(sent) && !/^\S+ [25]/.test(received) ? 0 : to,
+      send: withoutFraming(sent),
+      until: isHttp(sent) ? '(?<![^])2' : patternOf([received.split(/\r?\n/, 1)[0]!]).pattern,
+      ...(halfCloses && { halfCloses }),
+    }));
   });
-}
-
-/** An adapter reaches only the port that clients use. An HTTP request that was rejected would be rejected again. */
-function isRepeatable({ process, sent, received }: SetupRequest): boolean {
-  return process >= 0 && !sent.startsWith(http2Preface) && (!isHttp(sent) || /^\S+ [25]/.test(received));
 }
 
 function excerpt(bytes: string): string {
@@ -215,7 +213,7 @@ function whyUnmappable(seen: ClientRecord, { model }: InitSettings): Phrase | un
     const lines = foreign
       .slice(0, conversationsShown)
       .map(({ sent, received }) => `${excerpt(sent)} → ${excerpt(received)}`);
-    return joined([message('demo.other-protocol'), ...lines, ...printed], '\n  ');
+    return joined([message('demo.other-protocol'), ...lines, ...printed, ...clientOutput], '\n  ');
   }
   const lack = message(conversations.length === 0 ? 'demo.no-server' : 'demo.no-pair');
   const why = hasThrown ? message('demo.server-threw') : lack;

@@ -36,7 +36,7 @@ const temporary = /^\/(tmp|var\/tmp|dev\/shm)\//;
 export function launchOf(server: Server, stage: Stage): Launch {
   const directory = directoryOf(server, stage);
   const subfolder = relative(stage.folder, directory);
-  const compiled = goProgram(server, subfolder);
+  const compiled = goProgram(server, stage.folder, directory);
   const [program = '', ...args] = withoutConsoleScript(server.words);
   const executable = compiled?.output ?? executableOf(program, server, stage);
   const variables = ownVariables(compiled?.parent ?? server, stage);
@@ -113,10 +113,12 @@ interface GoProgram {
 }
 
 /** `go run` leaves no executable, and would compile at every restart. */
-function goProgram({ parent, words }: Server, subfolder: string): GoProgram | undefined {
+function goProgram({ parent, words }: Server, folder: string, directory: string): GoProgram | undefined {
+  const subfolder = relative(folder, directory);
   const [tool = '', verb, ...rest] = parent?.words ?? [];
   if (parent === undefined || basename(tool) !== 'go' || verb !== 'run') return undefined;
-  const sources = rest.slice(0, rest.length - (words.length - 1));
+  const local = (word: string): string => (word.startsWith(folder) ? `./${relative(directory, word)}` : word);
+  const sources = rest.slice(0, rest.length - (words.length - 1)).map(local);
   const output = `./.ordeal/${sources.join(' ').match(/\w+/g)?.join('-') ?? 'main'}.bin`;
   const command = shellCommand(['go', 'build', '-o', output, ...sources]);
   return {

@@ -17,7 +17,7 @@ import { workingCopyOf } from '../../targets/submission/installation.ts';
 import type { StartContext } from '../../targets/systemUnderTest.ts';
 import type { Draft } from '../draft.ts';
 import { copyProgram } from '../project.ts';
-import { clientFields, entranceOf, environmentIn } from './demonstrate.ts';
+import { entranceOf, environmentIn, withClient } from './demonstrate.ts';
 import { portsIn, withContext } from './pasted.ts';
 import { openSandbox } from './sandbox.ts';
 import { recordClient } from './watch.ts';
@@ -57,14 +57,9 @@ export async function withPastedClient(folder: string, draft: Draft, signal: Abo
     if (!(error instanceof ProgramError)) throw error;
   });
   if (seen === undefined) return draft;
-  const fields = clientFields(seen, [], settings);
   const isAtProxy = published.indexOf(entranceOf(seen)?.port ?? 0) >= (manifest.nodes ?? nodesDefault);
-  return {
-    ...draft,
-    ...fields,
-    manifest: { ...manifest, ...(manifest.proxy && { clients: isAtProxy ? 'proxy' : 'nodes' }) },
-    notes: [...draft.notes, ...fields.notes],
-  };
+  const clients = isAtProxy ? 'proxy' : 'nodes';
+  return withClient(seen, { ...draft, manifest: { ...manifest, ...(manifest.proxy && { clients }) } });
 }
 
 /** A process without a port of its own gets the next one that the commands name. */

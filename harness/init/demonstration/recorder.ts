@@ -37,7 +37,6 @@ export class Recorder {
   /** Leads the client's connections to another server: those to `from`, or else all. They are recorded under the address that it dialled. */
   detour: { readonly from?: Listener; readonly to: Listener } | undefined;
   private readonly conversations: Conversation[] = [];
-  private readonly sockets: Socket[] = [];
 
   async intercept(listeners: readonly Listener[]): Promise<void> {
     const rules: string[] = [];
@@ -56,11 +55,6 @@ export class Recorder {
       }
     }`;
     execFileSync('nft', [table]);
-  }
-
-  /** Closes the client's connections. */
-  hangUp(): void {
-    for (const socket of this.sockets.splice(0)) socket.destroy();
   }
 
   /** Lets new connections go straight to the servers again. */
@@ -88,7 +82,6 @@ export class Recorder {
       allowHalfOpen: true,
     });
     if (isRecorded) this.conversations.push(conversation);
-    if (isRecorded) this.sockets.push(caller, server);
     caller.on('end', () => (conversation.halfCloses = turns.at(-1)!.received === ''));
     const pass = (from: Socket, to: Socket, side: 'sent' | 'received'): void => {
       from.on('data', (chunk: Buffer) => {

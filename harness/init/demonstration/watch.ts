@@ -15,15 +15,17 @@ import {
 } from '../../contract/demonstration.ts';
 import { Interrupted, ProgramError } from '../../contract/exit.ts';
 import { lastExceptionIn } from '../nodeErrors.ts';
-import { protocolAt } from '../protocol.ts';
-import { counterpartsOf, learnReplay, type Recording } from '../replay/learn.ts';
-import { returnsValue } from '../replay/templates.ts';
+import { protocolAt } from '../portProtocol.ts';
+import { counterpartsOf, sampleReplies, type Recording } from '../protocol/samples.ts';
+import { returnsValue } from '../protocol/templates.ts';
+import { startClient, type ClientEnd } from '../../targets/submission/clientProcess.ts';
+import { replyOf } from '../../targets/submission/clientReply.ts';
 import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import { Census } from './census.ts';
 import { isRequest, staysConnected } from './pasted.ts';
 import { Recorder, trackConnections } from './recorder.ts';
 import { openSandbox } from './sandbox.ts';
-import { Shell } from './shell.ts';
+import { describeCommand, Shell } from './shell.ts';
 
 const pollMs = 100;
 /** How long no port must open before the cluster counts as complete. A launcher may be sleeping between two nodes. */
@@ -117,7 +119,7 @@ async function startCluster(
     const recorder = before > 0 && isRequest(command) ? new Recorder() : undefined;
     await recorder?.intercept(census.listening.flatMap(({ listeners }) => listeners));
     // In the background, its failure would go unseen.
-    const shell = new Shell(command.replace(/(?<![&\\])&\s*$/, '').trimEnd(), 'pipe', request);
+    const shell = new Shell(command.replace(/(?<![&\\])&\s*$/, '').trimEnd(), request);
     shells.push(shell);
     if (recorder !== undefined) recorder.session = shell.session;
     await waitUntil((idleMs) => census.listening.length > before || isQuiet(idleMs));
@@ -154,21 +156,17 @@ function startFailure(
 /** Runs the client twice, which shows the fields that it generates, and then tries its requests with other keys. */
 export async function recordClient(
   request: ClientSetting,
-  servers: readonly Pick<Server, 'listeners'>[],
+  servers: Recording['servers'],
   started: readonly Shell[],
   signal: AbortSignal,
 ): Promise<ClientRecord> {
-  if (request.client.length === 0) return { takes: [], clientOutput: [], exceptions: [], replay: undefined };
+  if (request.client.length === 0) return { takes: [], clientOutput: [], exceptions: [], samples: undefined };
   const recorder = new Recorder();
   await recorder.intercept(servers.flatMap(({ listeners }) => listeners));
-  let shells: Shell[] = [];
+  let ends: ClientEnd[] = [];
   const record = async (commands: readonly string[]): Promise<readonly Conversation[]> => {
-    shells = [];
-    for (const command of commands) {
-      const shell = new Shell(command, 'ignore', request);
-      shells.push(shell);
-      await followClient(shell, recorder, signal);
-    }
+    ends = [];
+    for (const command of commands) ends.push(await followClient(command, request, recorder, signal));
     return recorder.take();
   };
   const electedMs = performance.now() + electionMs;
@@ -176,43 +174,44 @@ export async function recordClient(
   do {
     first = await record(request.client);
     await pause(betweenTakesMs, signal);
-  } while (performance.now() < electedMs && shells.some((shell) => shell.hasFailed));
+  } while (performance.now() < electedMs && ends.some(({ code }) => code) && !returnsValue(first));
+  // A relay on the ports for peers could delay their heartbeats, and the leader would keep changing.
+  const dialled = new Set(first.flatMap((each) => counterpartsOf(each, servers)));
+  const others = servers.filter(({ listeners }) => !listeners.some((each) => dialled.has(each)));
+  recorder.release();
+  await recorder.intercept([...dialled, ...others.flatMap(({ listeners }) => listeners)]);
   if (await seekLeader(first, servers, recorder, () => record(request.client), signal)) {
     first = await record(request.client);
     await pause(betweenTakesMs, signal);
   }
   const takes = [first, await record(request.client)];
-  const clientOutput = shells.flatMap((shell) => shell.describe());
+  const outputs = ends.map(({ output }) => Buffer.from(output, 'latin1').toString());
+  const clientOutput = ends.flatMap(({ code }, at) =>
+    describeCommand(request.client[at]!, code, outputs[at]!),
+  );
   // Later ones may be due to requests that only Ordeal would send.
   const exceptions = started.flatMap(({ command, output }) => {
     const line = lastExceptionIn(output);
     return line === undefined ? [] : [{ command, line }];
   });
-  const recording = {
+  const recording: Recording = {
     // A run starts them in a copy of the folder.
     commands: request.client.map((command) => command.replaceAll(request.folder, '.')),
     takes,
-    servers: servers.map(({ listeners }) => listeners),
-    printed: shells.map(({ output }) => output).join('\n'),
-    run: commandRunner(request, recorder, signal),
+    servers,
+    printed: outputs.join('\n'),
+    async run(command, to) {
+      recorder.detour = { to };
+      const { code, output } = await followClient(command, request, recorder, signal, sampleMsMax);
+      const conversations = recorder.take();
+      const sent = conversations.map((each) => each.sent).join('');
+      return { reply: code === null ? '' : replyOf(code, output, conversations), sent };
+    },
   };
   const mayBeEarly = performance.now() < electedMs;
-  let replay = await learnReplay(recording, signal);
-  if (mayBeEarly) replay ??= await learnReplay(recording, signal);
-  return { takes, clientOutput, exceptions, replay };
-}
-
-/** The commands run one at a time, since the recorder follows only one. */
-function commandRunner(request: ClientSetting, recorder: Recorder, signal: AbortSignal): Recording['run'] {
-  let last = Promise.resolve({ reply: '', sent: '' });
-  const run: Recording['run'] = async (command, to) => {
-    recorder.detour = { to };
-    const shell = new Shell(command, 'ignore', request);
-    await followClient(shell, recorder, signal, sampleMsMax);
-    const conversations = recorder.take();
-    return { reply: shell.end(conversations), sent: conversations.map(({ sent }) => sent).join('') };
-  };
-  return (command, to) => (last = last.then(() => run(command, to)));
+  let samples = await sampleReplies(recording, signal);
+  if (mayBeEarly) samples ??= await sampleReplies(recording, signal);
+  return { takes, clientOutput, exceptions, samples };
 }
 
 /**
@@ -228,10 +227,7 @@ async function seekLeader(
 ): Promise<boolean> {
   const [from] = first;
   if (from === undefined || returnsValue(first)) return false;
-  const nodes = counterpartsOf(
-    from,
-    servers.map(({ listeners }) => listeners),
-  );
+  const nodes = counterpartsOf(from, servers);
   for (let round = 0; round < searchRounds && nodes.length > 1; round++) {
     for (const to of nodes) {
       recorder.detour = { from, to };
@@ -245,19 +241,20 @@ async function seekLeader(
 
 /** Records a command until it has ended, or has nothing more to say. */
 async function followClient(
-  shell: Shell,
+  command: string,
+  place: ClientSetting,
   recorder: Recorder,
   signal: AbortSignal,
   limitMs = clientMsMax,
-): Promise<void> {
-  recorder.session = shell.session;
+): Promise<ClientEnd> {
+  const client = await startClient(command, place, limitMs);
+  recorder.session = client.id;
   const startMs = performance.now();
-  while (shell.isRunning && performance.now() < startMs + limitMs) {
-    await pause(pollMs, signal);
+  while ((await Promise.race([client.ended, pause(pollMs, signal)])) === undefined) {
     const isIdle = recorder.repliedMs > startMs && performance.now() > recorder.repliedMs + quietMs.alone;
-    // A server with one thread would serve nobody else meanwhile.
-    if (isIdle && staysConnected(shell.command)) return recorder.hangUp();
+    if (isIdle && staysConnected(command)) client.kill();
   }
+  return client.ended;
 }
 
 async function withProtocols(server: Server): Promise<Server> {

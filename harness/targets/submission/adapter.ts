@@ -9,8 +9,9 @@ import type { Adapter } from '../../contract/adapter.ts';
 import type { ApiOperation, ApiProfile, ReplyPatterns } from '../../contract/apiProfile.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { joined, message, type Phrase } from '../../contract/messages/index.ts';
-import type { Submission } from '../../contract/submission.ts';
+import type { Manifest, Submission } from '../../contract/submission.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
+import protocolAdapter from './protocol/adapter.ts';
 import { replyPatternsIn } from './replyPatterns.ts';
 import { adapterFile } from './trust.ts';
 
@@ -23,6 +24,11 @@ export async function loadAdapter(file: string): Promise<Adapter<unknown>> {
   const problems = adapterProblems(exported);
   if (problems.length > 0) throw new UsageError(joined([`${file}:`, ...problems], '\n  '));
   return exported as Adapter<unknown>;
+}
+
+/** Undefined unless the manifest has a `protocol`. */
+export function adapterOfProtocol({ protocol, options }: Manifest): Adapter<unknown> | undefined {
+  return protocol && (protocolAdapter(protocol, options?.['resolve'] === 'siblings') as Adapter<unknown>);
 }
 
 export function adapterProblems(exported: unknown): readonly Phrase[] {
@@ -67,7 +73,8 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
     const isKeyless = path !== undefined && !service.hasKeys(kind);
     const fields = actionFields[kind].filter((field) => field !== 'key' || !isKeyless);
     const body = Object.fromEntries(fields.map((field) => [field, `{${field}}`]));
-    return { method: 'POST', path: `/${kind}`, body, result: 'result', ...(refusals && { refusals }) };
+    const results = { result: 'result', ...(kind === 'read' && { siblings: 'result' }) };
+    return { method: 'POST', path: `/${kind}`, body, ...results, ...(refusals && { refusals }) };
   };
   const { leader, ready } = operationsProfile;
   return {
@@ -86,7 +93,7 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
   };
 }
 
-/** Undefined unless `init` wrote the submission's adapter. The file is named as in the manifest. */
+/** Undefined unless the submission's adapter has a table of replies. The file is named as in the manifest. */
 export function replyPatternsOf(submission: Submission): ReplyPatterns | undefined {
   const file = adapterFile(submission);
   if (file === undefined) return undefined;
@@ -96,17 +103,15 @@ export function replyPatternsOf(submission: Submission): ReplyPatterns | undefin
   );
 }
 
-/** Whether the file is a template of `init` that still has a gap. */
+/** Whether the file is a template that still has a gap. */
 export function isUnfinished(adapter: string): boolean {
   return /^\s*throw unfinished\(/m.test(orElse(() => readFileSync(adapter, 'utf8'), ''));
 }
 
-/** Whether the text is that of an adapter which runs the program's own client. */
-export function runsOwnClient(text: string | undefined): boolean {
-  return /\bnode\.run\(\{[^]*\baddresses\b/.test(text ?? '');
-}
-
+/** Whether its operations run the program's own client, whose addresses must then be kept free. */
 export function hasOwnClient(submission: Submission): boolean {
   const file = adapterFile(submission);
-  return file !== undefined && runsOwnClient(orElse(() => readFileSync(file, 'utf8'), ''));
+  if (file === undefined) return submission.manifest.protocol?.addresses !== undefined;
+  const text = orElse(() => readFileSync(file, 'utf8'), '');
+  return /\.run\(/.test(text) && /\baddresses\b/.test(text);
 }

@@ -10,7 +10,12 @@ import { defaultOptions, generalOptions } from '../../contract/options.ts';
 import type { Json } from '../../base/json.ts';
 import { apiProfileOf, namedProfiles } from '../../client/profiles/index.ts';
 import { lookupKinds } from '../../client/responses.ts';
-import type { ApiOverrides, Manifest, OperationOverride } from '../../contract/submission.ts';
+import {
+  isAdapted,
+  type ApiOverrides,
+  type Manifest,
+  type OperationOverride,
+} from '../../contract/submission.ts';
 import { actionFields, type ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 
@@ -19,7 +24,7 @@ const needsResult: ReadonlySet<ActionKind> = new Set([...lookupKinds, 'txn', 'ec
 /** Placeholders that a request may omit. A balances request may simply return every account. */
 const optionalFields: ReadonlySet<string> = new Set(['restock region', 'sell region', 'balances accounts']);
 
-type ApiFields = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options' | 'client'>;
+type ApiFields = Pick<Manifest, 'api' | 'proto' | 'transport' | 'options' | 'client' | 'protocol'>;
 
 /**
  * The profile that clients use, given a valid manifest and the model's profile. A named profile only sets the request
@@ -112,7 +117,7 @@ export function apiProblems(model: System, manifest: ApiFields): readonly Phrase
     const owner = proto ?? overrides.profile ?? model.name;
     const operation = merged(baseOperation(profile, kind), change);
     // An adapter needs no route.
-    if (operation === null || (manifest.client !== undefined && onlyDeclaresRefusals(change))) return [];
+    if (operation === null || (isAdapted(manifest) && onlyDeclaresRefusals(change))) return [];
     const known = [...actionFields[kind].flatMap((field) => [field, `-${field}`]), ...shared];
     return [
       ...(['method', 'path'] as const)

@@ -14,7 +14,7 @@ import { clientProfileOf } from '../../client/profiles/index.ts';
 import { effectiveProfile } from './api.ts';
 import { hasPeerPlaceholder, templatesOf } from './placeholders.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import type { Manifest } from '../../contract/submission.ts';
+import { isAdapted, type Manifest } from '../../contract/submission.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { NodeAccess } from '../../contract/injection.ts';
@@ -98,6 +98,7 @@ export function modelOf(manifest: Manifest, base: System): System {
         of: () => ({ count: proxiesOf(manifest), options: {} }),
       },
     }),
+    ...(manifest.clients === 'leader' && { servesAtFirst: true }),
     nodesDefault: manifest.nodes ?? nodesDefault,
     options: generalOptions(base).map((spec) => withDefault(spec, given[spec.name])),
     bugs: [],
@@ -130,7 +131,7 @@ function claimOf(manifest: Manifest, base: System, options: OptionValues): Claim
   const keyContexts = Object.keys(contexts).filter((name) => contexts[name]?.scope === 'key');
   const write = JSON.stringify(operations.write ?? null);
   const writesCarryContext = keyContexts.some((name) => write.includes(`{context.${name}}`));
-  const hasSiblings = siblings === true && writesCarryContext && manifest.client === undefined;
+  const hasSiblings = siblings === true && writesCarryContext && !isAdapted(manifest);
   return { ...claim, ...(hasSiblings && { siblings }), ...(showsOwn && { showsOwn: 'eventually' }) };
 }
 
@@ -165,7 +166,7 @@ function claimBehindProxy(base: System, options: OptionValues): Claim {
 
 /** Whether clients go through its proxies. */
 export function isProxied({ proxy, clients }: Manifest): boolean {
-  return proxy !== undefined && clients !== 'nodes';
+  return proxy !== undefined && (clients ?? 'proxy') === 'proxy';
 }
 
 /** The number of proxy processes. */

@@ -2,28 +2,28 @@
  * Runs a program's own client for one operation of an adapter. The client dials the addresses that it always does. Each leads
  * to the node of the operation, so that the history names the node that responded, whichever servers the client tries.
  */
-import { spawn } from 'node:child_process';
+import { channel } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
-import { orElse } from '../../base/orElse.ts';
 import type { ClientCommand } from '../../contract/adapter.ts';
 import { NotApplied } from '../../contract/definiteErrors.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { allProcesses, socketInodes, stateOf, tcpSockets } from '../../runtime/platform.ts';
 import type { Endpoint } from '../../runtime/process/nodeClient.ts';
+import { outputMax, startClient, type ClientPlace, type ClientProcess } from './clientProcess.ts';
 import { replyOf, type Traffic } from './clientReply.ts';
 
-export interface CommandSetting {
+export interface CommandSetting extends ClientPlace {
   readonly node: Endpoint;
-  readonly folder: string;
-  readonly env: Readonly<Record<string, string>>;
-  /** Enters the sandbox, if there is one. */
-  readonly prefix: readonly string[];
   readonly limitMs: number;
 }
 
+/** Receives the `command` and the `output` of each client that has ended. */
+export const clientChannel = channel('ordeal.client');
+
 /** One run of the client. */
 interface Invocation extends Pick<CommandSetting, 'node'>, Pick<ClientCommand, 'mark' | 'once'> {
+  readonly client: ClientProcess;
   readonly sockets: Socket[];
   /** What it has sent of its requests, as it arrived. */
   readonly requests: string[];
@@ -33,7 +33,6 @@ interface Invocation extends Pick<CommandSetting, 'node'>, Pick<ClientCommand, '
   isRepeated: boolean;
 }
 
-const outputMax = 65_536;
 /** A shorter piece may be a field or a length, which one request can have twice. */
 const requestBytesMin = 8;
 const idBytesMax = 8;
@@ -43,30 +42,20 @@ const numbers = /[\da-f-]{8,36}|\d+/gi;
 const invocations = new Map<number, Invocation>();
 const listeners = new Map<string, Promise<unknown>>();
 
-function killGroup(id: number): void {
-  orElse(() => process.kill(-id, 'SIGKILL'), false);
-}
-
 /** Clients have process groups of their own, which would outlive the run. */
 function killAll(): void {
-  for (const id of invocations.keys()) killGroup(id);
+  for (const { client } of invocations.values()) client.kill();
 }
 
 /** Throws NotApplied if the client was not started, and an ordinary error if the outcome is unknown. */
 export async function runClientCommand(call: ClientCommand, setting: CommandSetting): Promise<string> {
-  const { node, folder, env, prefix, limitMs } = setting;
+  const { node, limitMs } = setting;
   await Promise.all(call.addresses.map(listenAt)).catch((error: unknown) => {
     throw new NotApplied(`an address of the client is taken; use --network netns: ${messageOf(error)}`);
   });
-  const [program, ...args] = [...prefix, 'bash', '-c', `exec 2>&1\n${call.command}`];
-  const child = spawn(program, args, {
-    cwd: folder,
-    env,
-    detached: true,
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
-  await once(child, 'spawn');
+  const client = await startClient(call.command, setting, limitMs);
   const invocation: Invocation = {
+    client,
     node,
     mark: call.mark,
     once: call.once,
@@ -77,30 +66,19 @@ export async function runClientCommand(call: ClientCommand, setting: CommandSett
     isRepeated: false,
   };
   if (invocations.size === 0) process.once('exit', killAll);
-  invocations.set(child.pid!, invocation);
-  const kill = (): void => {
-    killGroup(child.pid!);
-    child.stdout.destroy();
-  };
-  const timer = setTimeout(kill, limitMs);
-  let output = '';
-  child.stdout.on('data', (chunk: Buffer) => {
-    output += chunk.toString('latin1');
-    if (output.length > outputMax) kill();
-  });
-  const [code] = (await once(child, 'close')) as [number | null];
-  clearTimeout(timer);
-  kill();
-  invocations.delete(child.pid!);
+  invocations.set(client.id, invocation);
+  const { code, output } = await client.ended;
+  clientChannel.publish({ command: call.command, output });
+  invocations.delete(client.id);
   if (invocations.size === 0) process.off('exit', killAll);
   for (const socket of invocation.sockets) socket.destroy();
-  if (code === null || output.length > outputMax) throw new Error('the client did not finish');
+  if (code === null) throw new Error('the client did not finish');
   if (invocation.isRepeated) throw new Error('the client tried to repeat its request');
   const reply = replyOf(code, output, invocation.connections);
   // Many clients print the same for a node that is down as for a success or a missing key.
   if (invocation.requests.length === 0 || invocation.waiting.size > 0 || reply === '')
     throw new Error(
-      `the node did not respond to the client, which printed ${JSON.stringify(output.slice(-200))}`,
+      `the node did not respond to the client, which printed ${JSON.stringify(output.replace(/(?<=^[^]{200})[^]+(?=[^]{200}$)/, '…'))}`,
     );
   return reply;
 }

@@ -136,11 +136,12 @@ async function connectAdapter(
     cluster.nodes.length - proxiesOf(manifest),
     grpc,
     (...call) => {
-      client.runsOwnClient = true;
+      client.guessesAbsence ||= manifest.protocol === undefined;
       return run(...call);
     },
   );
   const client: AdapterClient = adapterClient(adapter, all);
+  client.guessesAbsence = manifest.protocol !== undefined && manifest.protocol.missing === undefined;
   client.onClose = () => grpc?.client.close();
   return { client, nodes: all.filter(({ name }) => entrances.includes(name as NodeId)) };
 }
@@ -153,6 +154,7 @@ function clientRunner({ submission, sandbox }: ClientSettings): RunClient {
     ...packagesFor(sandbox === undefined ? 'node' : 'sandboxed node'),
     PATH: process.env['PATH'] ?? '',
     HOME: sandbox === undefined ? homedir() : '/tmp',
+    PYTHONUNBUFFERED: '1',
   };
   const limitMs = (submission.manifest.timeoutMs ?? 0) + clientGraceMs;
   return (command, node, folder) => {

@@ -1,5 +1,5 @@
 /** Describes a submission as a deployment: its nodes, followed by its proxies. Pure. */
-import type { Manifest } from '../../contract/submission.ts';
+import { isAdapted, type Manifest } from '../../contract/submission.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
 import { nodesAfter, readyMsOf, type Deployment, type Role } from '../deployment/deployment.ts';
@@ -13,7 +13,7 @@ export function submissionDeployment(manifest: Manifest, nodes: number, options:
     members: nodesAfter(before, count).map((node, at) => ({ node, ...addressAt(manifest, before + at) })),
     readyMs: readyMsOf(manifest),
     // Hand-written TCP servers, which need an adapter, often crash on a connection that closes without a request.
-    readyWhen: manifest.client === undefined ? 'accepts' : 'listens',
+    readyWhen: isAdapted(manifest) ? 'listens' : 'accepts',
     program: (place) => programOf(manifest, clusterPlace(place, nodes), options),
   });
   const proxies = proxiesOf(manifest);

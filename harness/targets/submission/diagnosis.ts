@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import { joined, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { joined, message, phrase, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { openingMsOf } from '../../faults/schedule.ts';
 import { transportOf } from '../../contract/transport.ts';
 import { serviceOf } from '../../client/profile.ts';
@@ -45,13 +45,13 @@ const symptoms = {
   },
   rejecting: {
     what: 'only-errors',
-    hint: message('try-curl'),
+    hint: message('see-doctor'),
   },
 } as const;
 
 const adapterFailed = {
   what: 'adapter-failed',
-  hint: message('adapter-threw'),
+  hint: phrase`${message('adapter-threw')}; ${message('see-doctor')}`,
 } as const;
 
 export function submissionPreflight(
@@ -121,7 +121,13 @@ export function submissionPreflight(
     });
   }
 
-  return { run: check, diagnose, isSatisfied };
+  return { run: check, diagnose: (...run) => withDoctor(diagnose(...run)), isSatisfied };
+}
+
+function withDoctor(problem: Problem | null): Problem | null {
+  if (problem?.kind !== 'api') return problem;
+  const hint = message('hint', { hint: message('see-doctor') });
+  return withCoded({ ...problem, explanation: phrase`${phraseOf(problem, problem.explanation)}\n  ${hint}` });
 }
 
 /** A program that misparses its peer list runs as independent stores, which would explain any resulting violation. */

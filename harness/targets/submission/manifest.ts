@@ -12,7 +12,8 @@ import { closest } from '../../base/closest.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { faults } from '../../faults/index.ts';
 import { markVariable, nodeVariable } from '../../runtime/process/supervisor/marked.ts';
-import { UsageError } from '../../contract/exit.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import { replyFacts } from '../../contract/protocol.ts';
 import { schemaMessages, schemaProblems } from '../../contract/schemas/validate.ts';
 import { apiProblems } from './api.ts';
 import { upgradedFromHandout } from './earlierHandouts.ts';
@@ -137,6 +138,7 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
       ),
     ),
     ...topologyProblems(manifest),
+    ...protocolProblems(manifest),
     ...(model === undefined ? [] : randomRunProblems(model, manifest)),
     ...[markVariable, nodeVariable]
       .filter((name) =>
@@ -145,6 +147,19 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
       .map((name) => message('reserved-variable', { name })),
     ...(model === undefined ? [] : apiProblems(model, manifest)),
   ];
+}
+
+function protocolProblems({ protocol, client }: Manifest): readonly Phrase[] {
+  if (protocol === undefined) return [];
+  if (client !== undefined) return [message('protocol.with-client')];
+  return ([...replyFacts, 'probablyMissing'] as const).flatMap((name) => {
+    try {
+      RegExp(protocol[name] ?? '');
+      return [];
+    } catch (error) {
+      return [`protocol.${name}: ${messageOf(error)}`];
+    }
+  });
 }
 
 function randomRunProblems(model: System, { random = {} }: Manifest): readonly Phrase[] {

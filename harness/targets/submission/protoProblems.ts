@@ -8,7 +8,7 @@ import { toWire } from '../../client/profile.ts';
 import type { Action, ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import { isPhrase, message, phrase, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
-import { noModelName, type Manifest } from '../../contract/submission.ts';
+import { isAdapted, noModelName, type Manifest } from '../../contract/submission.ts';
 import { ProtoError, readProto, type ProtoMethods } from '../../wire/protoFile.ts';
 import { entryOf } from '../../wire/protoMaps.ts';
 import { encodeMessage, fieldNamed, EncodingError } from '../../wire/protoMessages.ts';
@@ -42,7 +42,7 @@ export function protoProblems(folder: string, manifest: Manifest): readonly Phra
   if (isPhrase(methods)) return [methods];
   const profile = effectiveProfile(manifest, { name: proto, operations: {} });
   const operations = Object.entries(profile.operations) as [ActionKind, ApiOperation][];
-  if (operations.length === 0 && manifest.client === undefined && manifest.model !== noModelName)
+  if (operations.length === 0 && !isAdapted(manifest) && manifest.model !== noModelName)
     return [message('proto-unmapped', { proto, methods: [...methods.keys()].join(', '), example })];
   return [
     ...(profile.leader === undefined ? [] : [message('proto-with-leader')]),

@@ -1,4 +1,4 @@
-/** Reads the patterns of replies from the text of an adapter that `init` wrote (init/replay/adapterText.ts). Pure. */
+/** Reads the patterns of replies from the text of an adapter that has a table of them. Pure. */
 import { replyKinds, type ReplyPatterns } from '../../contract/apiProfile.ts';
 
 const regexLiteral = /\/(\^(?:\\.|[^/\\\n])*)\//g;

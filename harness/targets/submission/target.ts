@@ -9,17 +9,18 @@ import type { NetworkKind, RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import { stretchOf } from '../../contract/pace.ts';
 import { defaultOptions } from '../../contract/options.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { BypassWatch, type BypassListener } from '../../runtime/process/bypass/bypassWatch.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
-import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
+import { readyMsOf } from '../deployment/deployment.ts';
 import { mayHaveLinkFaults } from '../deployment/linkFaults.ts';
 import { asProgramError, startDeployment } from '../deployment/start.ts';
 import { optionName } from '../modelOptions.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
-import { adapterProfile, hasOwnClient, loadAdapter, replyPatternsOf } from './adapter.ts';
+import { adapterOfProtocol, adapterProfile, hasOwnClient, loadAdapter, replyPatternsOf } from './adapter.ts';
 import { isPartitionable, modelOf, offeredBy, accessOf, profileOf, submissionWarnings } from './asModel.ts';
 import { awaitCluster, connectTo, grpcServiceOf, type ClientSettings } from './clients.ts';
 import { submissionDeployment } from './deployment.ts';
@@ -54,7 +55,7 @@ export async function openSubmissionTarget(
 export function submissionTarget(
   submission: Submission,
   settings: Settings = {},
-  adapter?: Adapter<unknown>,
+  adapter: Adapter<unknown> | undefined = adapterOfProtocol(submission.manifest),
 ): SystemUnderTest {
   if (settings.model !== undefined) throw new UsageError('--submission and --model cannot be used together');
   if (settings.bug !== undefined)
@@ -186,7 +187,7 @@ async function start(
   const clients = {
     ...{ submission, adapter, cluster, options, folder },
     sandbox: installation.sandbox,
-    entrances: nodesIn(deployment, deployment.clientRole),
+    entrances: rosterOf(model, options, nodes).entrances,
     profile,
     // A function begins as soon as the nodes listen, as it does in virtual time.
     hasLeader: model.leaderless !== true && !isFunction,

@@ -21,10 +21,11 @@ function isSelfDeclared(
   return Boolean(manifest[field]) && manifestFile === undefined && rules[field] === undefined;
 }
 
-/** Throws UsageError if the submission names its own adapter. */
+/** Throws UsageError if the submission names its own adapter, or has a `protocol`, whose patterns could stall the harness. */
 export function requireSandboxable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
     throw new UsageError(message('sandbox-refuses-adapter', { client: submission.manifest.client! }));
+  if (isSelfDeclared(submission, 'protocol')) throw new UsageError(message('protocol.untrusted'));
 }
 
 /** What says where a program's overlay is. */

@@ -1,10 +1,11 @@
 /** A client adapter in virtual time. It runs as a guest, so its sockets and timers are simulated too. */
+import { projectFile } from '../../build/projectFile.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
-import type { Submission } from '../../contract/submission.ts';
+import { isAdapted, type Submission } from '../../contract/submission.ts';
 import { VirtualGrpcClient } from '../../guests/grpc/grpcClient.ts';
 import type { LibraryGuest } from '../../guests/javascript/libraryGuest.ts';
 import { Unsupported, type Machine } from '../../guests/machine.ts';
@@ -19,12 +20,13 @@ import { placesOf, timersOf } from '../deployment/virtual.ts';
 import { hasOwnClient } from './adapter.ts';
 import { adapterNodes } from './adapterClient.ts';
 import { submissionDeployment } from './deployment.ts';
+import type protocolAdapter from './protocol/adapter.ts';
 import { adapterFile, protoFolder } from './trust.ts';
 
 /** Empty if the submission has no adapter. */
 export function virtualAdapter(submission: Submission): Pick<VirtualProgram, 'loadClient'> {
-  const file = adapterFile(submission);
-  if (file === undefined) return {};
+  if (!isAdapted(submission.manifest)) return {};
+  const file = adapterFile(submission) ?? projectFile('harness/targets/submission/protocol/adapter.ts');
   const { proto } = submission.manifest;
   return {
     async loadClient() {
@@ -64,7 +66,11 @@ function clientOf(
   let hasOperations = false;
 
   async function prepare(): Promise<void> {
-    const adapter = (await library.exported) as Adapter<unknown>;
+    const [exported, { protocol }] = [await library.exported, manifest];
+    const keepsSiblings = manifest.options?.['resolve'] === 'siblings';
+    const adapter = (
+      protocol ? (exported as typeof protocolAdapter)(protocol, keepsSiblings) : exported
+    ) as Adapter<unknown>;
     const connect = (node: AdapterNode): Promise<AdapterNode> => requireReachable(node, machine);
     const ready = new UserClient<unknown, AdapterNode>(
       { connect, operations: {}, ...adapter },

@@ -175,7 +175,7 @@ describe('ordeal init with a demonstration', function () {
     ];
     const { code, stderr } = await runCommand(['init', project(), ...flags]);
     assert.equal(code, 0, stderr);
-    assert.match(readFileSync(`${project()}/adapter.mjs`, 'utf8'), /node client\.cjs Execute/);
+    assert.match(manifest().protocol!.write!, /node client\.cjs Execute/);
   });
 
   for (const isDurable of [false, true])

@@ -8,8 +8,6 @@ import { conclude } from '../../../harness/init/conclusion.ts';
 import { draftOf } from '../../../harness/init/draft.ts';
 import { formatJson } from '../../../harness/run/preflight/problem.ts';
 import { whyNoNamespaces } from '../../../harness/runtime/netns/machine.ts';
-import { importUserModule } from '../../../harness/runtime/userModule.ts';
-import { adapterProblems } from '../../../harness/targets/submission/adapter.ts';
 import { parseCommand } from '../../../harness/text/commandText.ts';
 import { runCommand, startCommand, type CommandResult } from '../../command.ts';
 import { itLong } from '../../depth.ts';
@@ -146,27 +144,22 @@ describe('ordeal init with a compose file', () => {
     assert(!existsSync(join(folder(), 'runs')));
   });
 
-  itLong(
-    "leaves an adapter and no mapping if nothing is read back, and keeps the user's adapter",
-    async function () {
-      if (whyNoNamespaces() !== null) this.skip();
-      let calls = 0;
-      const outside = createServer(() => calls++).unref();
-      await once(outside.listen(0, '127.0.0.1'), 'listening');
-      const { port } = outside.address() as AddressInfo;
-      const callsOut = `require('node:net').connect(${port}, '127.0.0.1').on('error', () => {});`;
-      writeProject(callsOut + replica.replace("!== 'PUT'", "!== 'PATCH'"), 'A=1');
-      writeFileSync(join(folder(), 'adapter.mjs'), 'mine');
-      const { code, stderr } = await runCommand(['init', folder()]);
-      assert.equal(code, 3, stderr);
-      outside.close();
-      assert.equal(calls, 0, 'the trial reached this machine');
-      assert.match(stderr, /no written value could be read back[^]*Fill in .*adapter-2\.mjs/);
-      const { api, client } = JSON.parse(read('submission.json')) as Manifest;
-      assert.deepEqual([api, client, read('adapter.mjs')], [undefined, 'adapter-2.mjs', 'mine']);
-      assert.deepEqual(english(adapterProblems(await importUserModule(join(folder(), 'adapter-2.mjs')))), []);
-    },
-  );
+  itLong('leaves no mapping if nothing is read back, and points to the page on adapters', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    let calls = 0;
+    const outside = createServer(() => calls++).unref();
+    await once(outside.listen(0, '127.0.0.1'), 'listening');
+    const { port } = outside.address() as AddressInfo;
+    const callsOut = `require('node:net').connect(${port}, '127.0.0.1').on('error', () => {});`;
+    writeProject(callsOut + replica.replace("!== 'PUT'", "!== 'PATCH'"), 'A=1');
+    const { code, stderr } = await runCommand(['init', folder()]);
+    assert.equal(code, 3, stderr);
+    outside.close();
+    assert.equal(calls, 0, 'the trial reached this machine');
+    assert.match(stderr, /no written value could be read back[^]*adapters\.md.* --force/);
+    const { api, client } = JSON.parse(read('submission.json')) as Manifest;
+    assert.deepEqual([api, client], [undefined, undefined]);
+  });
 
   it('asks for a setup if the nodes stay apart', () => {
     const manifest = { name: 'x', model: 'eventual', nodes: 2, run: ['x'] };

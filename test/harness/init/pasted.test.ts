@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Json } from '../../../harness/base/json.ts';
 import { attemptOutcome } from '../../../harness/client/outcome.ts';
 import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
-import { tcpTemplate } from '../../../harness/init/adapterTemplate.ts';
 import { nextAttempt } from '../../../harness/init/attempts.ts';
 import { layoutOf } from '../../../harness/init/demonstration/cluster.ts';
 import { withContext } from '../../../harness/init/demonstration/pasted.ts';
@@ -93,12 +92,14 @@ const menuClient = `
   request.writeInt32BE(Number(key));
   request.writeInt32BE(Number(value), 4);
   require('node:net').connect(7001, '127.0.0.1').on('data', (reply) => {
-    console.log(new Date().toISOString(), choice === 'w' ? 'stored' : String(reply.readInt32BE() || 'not found'));
+    console.log(new Date().toISOString(), choice === 'w' ? 'fatto' : String(reply.readInt32BE() || 'not found'));
+    process.exitCode = 1;
   }).write(request);`;
 
 const client = `require('node:net').connect(7001, '127.0.0.1').resume().write(process.argv.slice(2).join(' ') + '\\n')`;
 
-const lineAdapter = tcpTemplate('en').replaceAll(/ {6}\/\/ (?=[a-z])|throw unfinished.*;/g, '');
+/** The manual's example for a socket. */
+const lineAdapter = /```js\n([^]*?)```/.exec(readFileSync('harness/docs/adapters.md', 'utf8'))![1]!;
 
 /** Saves its data, perhaps with its peer, or else only a snapshot when it first serves a copied value. */
 const savingNode = `
@@ -143,7 +144,10 @@ describe('ordeal init with pasted commands', function () {
     const use = each('--client', 'node client.cjs SET a 1', 'node client.cjs GET a');
     const { code, stdout, stderr } = await runCommand(['init', folder(), '--in-memory', ...start, ...use]);
     assert.equal(code, 0, stderr);
-    assert.match(stdout, /wrote adapter\.mjs[^]*"startPauseSeconds" is 4[^]*"model" is leader-follower/);
+    assert.match(
+      stdout,
+      /--written '\^OK\$', for the reply "OK"[^]*"startPauseSeconds" is 4[^]*"model" is leader-follower/,
+    );
     const flags = [
       '--faults',
       'none',
@@ -210,10 +214,13 @@ describe('ordeal init with pasted commands', function () {
     const use = each('--client', ...requests.map((words) => `PORT=${words}`));
     const { code, stderr } = await runCommand(['init', folder(), '--in-memory', ...use]);
     assert.equal(code, 0, stderr);
-    assert.deepEqual([manifest().client, manifest().api], ['adapter.mjs', { writes: 'leader' }]);
+    assert.deepEqual(
+      [manifest().protocol!.write, manifest().api],
+      ['SET {key} {value}\n', { writes: 'leader' }],
+    );
   });
 
-  it('runs a client with a menu, numbered keys and a binary protocol, also in the sandbox', async function () {
+  it('asks what the output of a client with a menu and numbered keys means, and runs it in the sandbox', async function () {
     if (whyNoNamespaces() !== null) this.skip();
     write('node.cjs', binaryNode);
     write('client.cjs', menuClient);
@@ -222,20 +229,20 @@ describe('ordeal init with pasted commands', function () {
       "printf 'w\\n4711\\n93\\n' | node client.cjs localhost 7001 plain",
       "printf 'r\\n4711\\n' | node client.cjs localhost 7001 plain",
     );
-    const { code, stdout, stderr } = await runCommand([
-      'init',
-      folder(),
-      '--in-memory',
-      '--start',
-      'node node.cjs',
-      ...use,
-    ]);
+    const unsure = await runCommand(['init', folder(), '--in-memory', '--start', 'node node.cjs', ...use]);
+    assert.equal(unsure.code, 3, unsure.stderr);
+    const [, written] = /then run: .*init .* --written '(.*fatto\$)'\n/.exec(unsure.stderr)!;
+    const { code, stdout, stderr } = await runCommand(['init', folder(), '--written', written!]);
+    assert.match(manifest().protocol!.probablyMissing!, /not found/);
     assert.equal(code, 0, stderr);
     assert.match(stdout, /runs start it for every operation[^]*sim does not support/);
     assert(manifest().random!.rate! <= 50);
     const flags = ['--manifest', file(), '--test', 'write-and-read', '--out', join(folder(), 'runs')];
     const run = await runCommand(['jepsen', folder(), '--sandbox', ...flags]);
     assert.equal(run.code, 0, run.stdout + run.stderr);
+    const doctor = await runCommand(['doctor', folder()]);
+    assert.equal(doctor.code, 0, doctor.stdout + doctor.stderr);
+    assert.match(doctor.stdout, /✓ a write at n1: acknowledged\n +→ "printf .*\n +← ".* fatto\\n"/);
     // As for any other refusal, which lets a grading fall back to real processes.
     const simulated = await runCommand(['sim', folder(), '--out', join(folder(), 'runs')]);
     assert.match(simulated.stderr, /own client.*as real processes/);
@@ -380,7 +387,6 @@ describe('ordeal init with pasted commands', function () {
     assert.match(stderr, /the read failed[^]*GET \/get\/\w+ → 500[^]*n1 printed: TypeError: no table/);
     const [, logs] = /(\S+ordeal-init-\w+)\/trial/.exec(stderr)!;
     rmSync(logs!, { recursive: true });
-    assert(!existsSync(join(folder(), 'adapter.mjs')));
     assert.equal(manifestToCreate(folder(), false), file());
     write('submission.json', JSON.stringify({ ...manifest(), durable: false }));
     assert.throws(() => manifestToCreate(folder(), false), /--force/);
@@ -394,7 +400,7 @@ describe('ordeal init with pasted commands', function () {
       () => manifestToCreate(folder(), false),
       /--force alone, init tries it through its adapter/,
     );
-    assert.deepEqual(resumedDraft(file(), {}, false)?.manifest, { ...fields, startPauseSeconds: 4 });
+    assert.deepEqual(resumedDraft(file(), {})?.manifest, { ...fields, startPauseSeconds: 4 });
   });
 
   it('tries the other ports, and a slower start, once each', () => {

@@ -75,10 +75,15 @@ describe('a reply that the adapter does not know', () => {
       assert.equal(resultsWith([unknownWrite(reply)], { written }).valid, 'unknown', reply);
   });
 
-  it('only warns if it hides nothing, or does not resemble a served reply', () => {
+  it('only warns if it resembles a served reply, but hides nothing', () => {
+    const { valid, warnings } = resultsWith([unknownRead('VALUE 3 copies=2\n')], counted);
+    assert.equal(valid, true);
+    assert.match(warnings.join(), /did not know 1 of the replies .*adapter\.mjs:2.*doctor DIR/);
+  });
+
+  it('is an ordinary error if it resembles no served reply', () => {
     const json = { found: String.raw`200 \{"ok":true,"v":<value>\}`, missing: String.raw`200 \{"v":null\}` };
     for (const [patterns, step] of [
-      [counted, unknownRead('VALUE 3 copies=2\n')],
       [counted, unknownRead('NOT_LEADER 2\n')],
       [counted, unknownRead('kein Quorum copies=1\n')],
       [{ found: '<value>' }, unknownRead('ask 2')],
@@ -93,8 +98,7 @@ describe('a reply that the adapter does not know', () => {
       [{ written: String.raw`\{"re":"put"\}` }, unknownWrite('{"re":"put","why":"follower"}')],
     ] as const) {
       const { valid, warnings } = resultsWith([step], patterns);
-      assert.equal(valid, true, step[1]!.error);
-      assert.match(warnings.join(), /did not know 1 of the replies .*adapter\.mjs:2/);
+      assert.deepEqual([valid, warnings], [true, []], step[1]!.error);
     }
   });
 

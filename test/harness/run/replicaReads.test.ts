@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Json } from '../../../harness/base/json.ts';
+import { clientProfileOf } from '../../../harness/client/profiles/index.ts';
+import { defaultOptions } from '../../../harness/contract/options.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { faultWarnings } from '../../../harness/faults/faultReports.ts';
 import { modelNamed } from '../../../nodes/index.ts';
@@ -61,6 +63,14 @@ describe('the replicas behind a proxy', () => {
     it(`have diverged if one returns ${name} for every key`, () => {
       assert.equal(run(at(['n3'], () => outcome)).results.checkers['convergence']?.valid, false);
     });
+
+  it('are not compared through an adapter if one has only some keys, as a shard does', () => {
+    const options = { ...defaultOptions(model), proxy: 'on', reads: 'any' };
+    const profile = { ...clientProfileOf(model, options), isTranslated: true };
+    const shard = at(['n3'], ({ request }) => (request.path.endsWith('/k0') ? notFound : undefined));
+    const done = alteredRun(model, register, { options }, shard, { profile });
+    assert.deepEqual([replicasIn(done), done.results.valid], [{ compared: [], hidden: all }, true]);
+  });
 
   it('may still catch up', () => {
     const lagging = at(['n3'], ({ nowMs }) => (nowMs < limitMs + 2000 ? notFound : undefined));

@@ -178,6 +178,56 @@ export const doctorMessages = {
     es: ({ name, version, min, how }) =>
       `${name} ${version} es demasiado antiguo: pon la versión ${min} o una posterior al principio del PATH${how}`,
   }),
+  'doctor.write': entry<Texts<'node'>>({
+    en: ({ node }) => `a write at ${node}`,
+    es: ({ node }) => `una escritura en ${node}`,
+  }),
+  'doctor.read': entry<Texts<'node'>>({
+    en: ({ node }) => `a read at ${node}`,
+    es: ({ node }) => `una lectura en ${node}`,
+  }),
+  'doctor.missing': entry<Texts<'node'>>({
+    en: ({ node }) => `a missing key at ${node}`,
+    es: ({ node }) => `una clave inexistente en ${node}`,
+  }),
+  'doctor.overwrite': entry<Texts<'node'>>({
+    en: ({ node }) => `an overwrite at ${node}`,
+    es: ({ node }) => `una sobrescritura en ${node}`,
+  }),
+  'doctor.stopped': entry<Texts<'what'>>({
+    en: ({ what }) => `${what}, which is stopped`,
+    es: ({ what }) => `${what}, que está detenido`,
+  }),
+  'doctor.acknowledged': entry({
+    en: () => 'acknowledged',
+    es: () => 'confirmada',
+  }),
+  'doctor.no-key': entry({
+    en: () => 'the key is missing',
+    es: () => 'la clave no existe',
+  }),
+  'doctor.value': entry<Texts<'value'>>({
+    en: ({ value }) => `the value is ${value}`,
+    es: ({ value }) => `el valor es ${value}`,
+  }),
+  'doctor.failed': entry<Texts<'error'>>({
+    en: ({ error }) => `no effect (${error})`,
+    es: ({ error }) => `sin efecto (${error})`,
+  }),
+  'doctor.unknown': entry<Texts<'error'>>({
+    en: ({ error }) => `outcome unknown (${error})`,
+    es: ({ error }) => `resultado desconocido (${error})`,
+  }),
+  'doctor.not-understood': entry({
+    en: () =>
+      'the steps marked ✗ were not read as they should be. Correct "protocol", "api" or the adapter: harness/docs/adapters.md',
+    es: () =>
+      'los pasos marcados con ✗ no se interpretaron como deben. Corrige "protocol", "api" o el adaptador: harness/docs/adapters.es.md',
+  }),
+  'doctor.no-keys': entry({
+    en: () => 'doctor DIR needs a program that writes and reads keys. Try jepsen DIR --faults none',
+    es: () => 'doctor DIR necesita un programa que escriba y lea claves. Prueba jepsen DIR --faults none',
+  }),
   'power.processor': entry({
     en: () => 'an x86-64 or ARM64 processor',
     es: () => 'un procesador x86-64 o ARM64',

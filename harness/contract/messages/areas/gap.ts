@@ -284,9 +284,9 @@ export const gapMessages = {
   }),
   'replies-may-hide': entry<Texts<'count' | 'replies' | 'where'>>({
     en: ({ count, replies, where }) =>
-      `${count} of the replies could not be read, but resemble served ones and may hide a violation, such as ${replies}. To have them checked, change ${where}`,
+      `${count} of the replies could not be read, but resemble served ones and may hide a violation, such as ${replies}. The command doctor DIR shows how replies are read. To have these checked, change ${where}`,
     es: ({ count, replies, where }) =>
-      `${count} de las respuestas no se pudieron leer, pero se parecen a las de éxito y pueden ocultar una violación, como ${replies}. Para que se comprueben, cambia ${where}`,
+      `${count} de las respuestas no se pudieron leer, pero se parecen a las de éxito y pueden ocultar una violación, como ${replies}. El comando doctor DIR muestra cómo se interpretan. Para que se comprueben, cambia ${where}`,
   }),
   'pattern-at': entry<Texts<'kind' | 'file' | 'line'>>({
     en: ({ kind, file, line }) => `the pattern "${kind}" at ${file}:${line}`,

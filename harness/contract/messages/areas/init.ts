@@ -8,9 +8,9 @@ export const initMessages = {
   }),
   'init.exists-with-adapter': entry<Texts<'file'>>({
     en: ({ file }) =>
-      `${file} exists already. With --force alone, init tries it through its adapter and adds what it learns. With --force and new commands, it replaces it`,
+      `${file} exists already. With --force alone, init tries it through its adapter or protocol, and adds what it learns. With --force and new commands, it replaces it`,
     es: ({ file }) =>
-      `${file} ya existe. Con solo --force, init lo prueba a través de su adaptador y añade lo que aprende. Con --force y comandos nuevos, lo reemplaza`,
+      `${file} ya existe. Con solo --force, init lo prueba a través de su adaptador o protocolo y añade lo que aprende. Con --force y comandos nuevos, lo reemplaza`,
   }),
   'init.exists': entry<Texts<'file'>>({
     en: ({ file }) => `${file} exists already. Use --force to replace it`,
@@ -33,10 +33,6 @@ export const initMessages = {
       `${file} is untested. Remove the cause and run init again, or edit it and run: ${command}`,
     es: ({ file, command }) =>
       `${file} queda sin probar. Corrige la causa y repite init, o edítalo y ejecuta: ${command}`,
-  }),
-  'init.fill-in': entry<Texts<'file' | 'command'>>({
-    en: ({ file, command }) => `Wrote a commented adapter. Fill in ${file}, then run: ${command}`,
-    es: ({ file, command }) => `Se creó un adaptador con comentarios. Completa ${file} y ejecuta: ${command}`,
   }),
   'init.responded': entry<Texts<'name'>>({
     en: ({ name }) => `${name} started, and responded to a write and a read`,
@@ -153,9 +149,53 @@ export const initMessages = {
     en: () => 'if a write and a read work by hand, run init again and pass each with --client',
     es: () => 'si una escritura y una lectura funcionan a mano, repite init e indica cada una con --client',
   }),
-  'init.recorded': entry<Texts<'file'>>({
-    en: ({ file }) => `wrote ${file}, which repeats the requests of your commands`,
-    es: ({ file }) => `se creó ${file}, que repite las solicitudes de tus comandos`,
+  'init.fact': entry<Texts<'flag' | 'reply'>>({
+    en: ({ flag, reply }) => `${flag}, for the reply ${reply}`,
+    es: ({ flag, reply }) => `${flag}, para la respuesta ${reply}`,
+  }),
+  'init.unsure-fact': entry<Texts<'flag' | 'reply'>>({
+    en: ({ flag, reply }) => `unsure: ${flag}, for the reply ${reply}`,
+    es: ({ flag, reply }) => `dudoso: ${flag}, para la respuesta ${reply}`,
+  }),
+  'init.guessed-missing': entry<Texts<'flag' | 'reply'>>({
+    en: ({ flag, reply }) => `a guess, which convicts only if you pass it: ${flag}, for the reply ${reply}`,
+    es: ({ flag, reply }) =>
+      `una suposición, que solo prueba una violación si la indicas: ${flag}, para la respuesta ${reply}`,
+  }),
+  'init.unsure': entry({
+    en: () => 'written values were read back, but only you can say what the replies mean',
+    es: () => 'se leyeron los valores escritos, pero solo tú puedes decir qué significan las respuestas',
+  }),
+  'init.state-facts': entry<Texts<'command'>>({
+    en: ({ command }) => `Correct any pattern that would also match an error, then run: ${command}`,
+    es: ({ command }) => `Corrige los patrones que también coincidirían con un error y ejecuta: ${command}`,
+  }),
+  'init.ask-fact': entry<Texts<'name' | 'pattern'>>({
+    en: ({ name, pattern }) => `Which pattern is --${name}? It must match no error. (Enter for ${pattern})`,
+    es: ({ name, pattern }) =>
+      `¿Qué patrón es --${name}? No debe coincidir con ningún error. (Intro para ${pattern})`,
+  }),
+  'init.check-facts': entry<Texts<'doctor' | 'command'>>({
+    en: ({ doctor, command }) =>
+      `To see each reply, run: ${doctor}\nThen pass --written, --value or --missing to: ${command}`,
+    es: ({ doctor, command }) =>
+      `Para ver cada respuesta, ejecuta: ${doctor}\nLuego añade --written, --value o --missing a: ${command}`,
+  }),
+  'init.state-missing': entry<Texts<'exchange'>>({
+    en: ({ exchange }) =>
+      `a read of a missing key counts as failed, so a lost write may go unnoticed: ${exchange}. If this reply can only mean that the key is missing, pass it with --missing`,
+    es: ({ exchange }) =>
+      `leer una clave inexistente cuenta como un fallo, así que una escritura perdida puede pasar inadvertida: ${exchange}. Si esta respuesta solo puede significar que la clave no existe, indícala con --missing`,
+  }),
+  'init.facts-need-client': entry({
+    en: () => '--written, --value and --missing need --client, or a manifest with "protocol"',
+    es: () => '--written, --value y --missing necesitan --client, o un manifiesto con "protocol"',
+  }),
+  'init.see-adapters': entry<Texts<'file' | 'command'>>({
+    en: ({ file, command }) =>
+      `Correct the program or the commands, and run init again. Or write an adapter (harness/docs/adapters.md), name it as "client" in ${file}, and run: ${command}`,
+    es: ({ file, command }) =>
+      `Corrige el programa o los comandos y repite init. O escribe un adaptador (harness/docs/adapters.es.md), nómbralo como "client" en ${file} y ejecuta: ${command}`,
   }),
   'init.runs-client': entry<Texts<'rate'>>({
     en: ({ rate }) =>
@@ -170,8 +210,10 @@ export const initMessages = {
       `"startPauseSeconds" es ${seconds}: los nodos arrancan de uno en uno, como cuando se hace a mano`,
   }),
   'init.check-adapter': entry<Texts<'file' | 'command'>>({
-    en: ({ file, command }) => `Correct the program or ${file}, then run: ${command}`,
-    es: ({ file, command }) => `Corrige el programa o ${file} y ejecuta: ${command}`,
+    en: ({ file, command }) =>
+      `The command doctor DIR shows each reply. Correct the program or ${file}, then run: ${command}`,
+    es: ({ file, command }) =>
+      `El comando doctor DIR muestra cada respuesta. Corrige el programa o ${file} y ejecuta: ${command}`,
   }),
   'init.check-start': entry<Texts<'file' | 'command'>>({
     en: ({ file, command }) =>
@@ -292,8 +334,9 @@ export const initMessages = {
     es: ({ apart }) => `${apart}. Revisa cómo indica el comando los demás nodos`,
   }),
   'init.needs-join': entry<Texts<'apart'>>({
-    en: ({ apart }) => `${apart}. The nodes may need a request that joins them`,
-    es: ({ apart }) => `${apart}. Puede que los nodos necesiten una solicitud que los una`,
+    en: ({ apart }) => `${apart}. The nodes may need a request that joins them: pass it as a further --start`,
+    es: ({ apart }) =>
+      `${apart}. Puede que los nodos necesiten una solicitud que los una: indícala con otro --start`,
   }),
   'init.unclear-missing': entry<Texts<'exchange'>>({
     en: ({ exchange }) =>
@@ -318,6 +361,10 @@ export const initMessages = {
   'init.through-proxy': entry({
     en: () => 'through the proxy',
     es: () => 'a través del proxy',
+  }),
+  'init.at-first': entry({
+    en: () => 'at n1, the only node that served clients',
+    es: () => 'en n1, el único nodo que atendió a los clientes',
   }),
   'init.at-every-node': entry({
     en: () => 'at every node',

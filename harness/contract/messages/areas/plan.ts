@@ -212,6 +212,16 @@ export const planMessages = {
     es: ({ client }) =>
       `la evaluación no carga un adaptador indicado por la entrega (${client}), porque se ejecutaría dentro del evaluador. Solo la rúbrica puede definir "client"`,
   }),
+  'protocol.untrusted': entry({
+    en: () =>
+      'the sandbox and grading take no "protocol" from the submission itself. Put it into a rubric, a description, or your own --manifest',
+    es: () =>
+      'el aislamiento y la evaluación no aceptan el "protocol" de la propia entrega. Ponlo en una rúbrica, en una descripción o en tu propio --manifest',
+  }),
+  'protocol.with-client': entry({
+    en: () => '"protocol" and "client" both make the requests. Remove one',
+    es: () => 'tanto "protocol" como "client" hacen las solicitudes. Quita uno',
+  }),
   'or-else': entry({
     en: () => ', or ',
     es: () => ', o ',

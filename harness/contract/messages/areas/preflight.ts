@@ -193,6 +193,10 @@ export const preflightMessages = {
     en: () => 'send a request to a node with curl to see why it fails',
     es: () => 'envía una solicitud a un nodo con curl para ver por qué falla',
   }),
+  'see-doctor': entry({
+    en: () => 'the command doctor DIR shows each reply, and how it is read',
+    es: () => 'el comando doctor DIR muestra cada respuesta y cómo se interpreta',
+  }),
   'adapter-threw': entry({
     en: () => 'the errors above were thrown by the adapter',
     es: () => 'los errores anteriores los lanzó el adaptador',

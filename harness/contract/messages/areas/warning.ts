@@ -132,9 +132,9 @@ export const warningMessages = {
   }),
   'discarded-responses': entry<Texts<'count' | 'responses' | 'index' | 'error'>>({
     en: ({ count, responses, index, error }) =>
-      `${count} of ${responses}. The first is op ${index}: ${error}`,
+      `${count} of ${responses} (for a program, see doctor DIR). The first is op ${index}: ${error}`,
     es: ({ count, responses, index, error }) =>
-      `${count} de ${responses}. La primera es la op. ${index}: ${error}`,
+      `${count} de ${responses} (con un programa, usa doctor DIR). La primera es la op. ${index}: ${error}`,
   }),
   'some-discarded': entry<Texts<'responses'>>({
     en: ({ responses }) => `some of ${responses}. The jepsen command quotes such responses`,

@@ -106,7 +106,7 @@ export const manifestFields = (model: System, nodes: number, processes: number):
   run: command,
   leader: fc.record({ run: command }),
   proxy: fc.record({ run: command }),
-  clients: constantFrom('nodes', 'proxy'),
+  clients: constantFrom('nodes', 'proxy', 'leader'),
   processes: constant(Array.from({ length: processes }, () => ({ env: { A: '1' } }))),
   stdin: constant('{peers}'),
   ports: constant(Array.from({ length: processes }, (_, at) => 5001 + at)),
@@ -117,6 +117,7 @@ export const manifestFields = (model: System, nodes: number, processes: number):
   startOrder: constant(['leader', 'nodes']),
   sharedFolder: boolean(),
   client: constant('adapter.mjs'),
+  protocol: constant({ write: 'SET {key} {value}', read: 'GET {key}' }),
   state: fc.oneof(
     constant('/state'),
     someOf(stateFields, often).map((state) => ({ path: '/state', ...state })),

@@ -5,7 +5,6 @@ import { dryRunSummary } from '../../../../harness/cli/grade/dryRunSummary.ts';
 import { dryRun } from '../../../../harness/grading/dryRun.ts';
 import { publicPart } from '../../../../harness/grading/handout/handout.ts';
 import { filesOfRubric, writeFiles, type Files } from '../../../../harness/grading/rubrics/teacherFiles.ts';
-import { adapterTemplate } from '../../../../harness/init/adapterTemplate.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 const item = { id: 'works', title: 'Works', points: 1, tests: ['write-and-read'] };
@@ -68,7 +67,8 @@ describe('a folder of descriptions', () => {
     assertWithheld(
       {
         ...describing({ client: 'adapter.mjs' }),
-        [`${described}/adapter.mjs`]: adapterTemplate('setup', false, 'en'),
+        [`${described}/adapter.mjs`]:
+          "export default {\n  setup() {\n    throw unfinished('setup');\n  },\n};",
       },
       /not filled in/,
     ));

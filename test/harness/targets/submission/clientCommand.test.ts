@@ -187,6 +187,15 @@ describe("a program's own client", function () {
     });
   });
 
+  it('has finished although it leaves a child, or its menu loops', async () => {
+    const { port } = await nodeWith('OK\n');
+    assert.equal(await run(port, `${ask('SET pear 1')}; sleep 60 &`, write), 'exit 0 []\nOK\n');
+    assert.match(
+      await run(port, `${ask('SET pear 1')}; yes choose`, write),
+      /^exit -1 \[\]\nOK\n[^]*choose\n$/,
+    );
+  });
+
   it('may ask for the leader first', async () => {
     const { port } = await nodeWith('OK');
     assert.equal(await run(port, `${ask('LEADER')}; ${ask('SET pear 1')}`, write), 'exit 0 []\nOKOK');

@@ -1,6 +1,9 @@
 /** Finds the key, the value and their lengths in a client's recorded requests. */
-import type { Conversation } from '../../contract/demonstration.ts';
-import type { Call, Calls, Entry, Part, Turn } from '../../contract/replay.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { Conversation, Turn } from '../../contract/demonstration.ts';
+import type { Entry, Protocol } from '../../contract/protocol.ts';
+import { isHttp } from '../../targets/submission/protocol/socket.ts';
+import { literal } from './proposals.ts';
 
 interface Request extends Turn {
   readonly before: readonly Turn[];
@@ -12,13 +15,11 @@ const token = /(\\[rnt]|\w+(?:[.-]\w+)*)/;
 const requestsMax = 20;
 const requestBytesMax = 2000;
 const fieldName = /^(key|value|val|op|cmd|command|type|action|method|args|params|set|put|get|write|read)$/i;
+/** With a fixed expiry or timestamp, a correct program would seem to lose writes. */
+const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
 
 function isText(bytes: string): boolean {
   return !/[^\P{Cc}\s]|\uFFFD/u.test(Buffer.from(bytes, 'latin1').toString());
-}
-
-export function isHttp(bytes: string): boolean {
-  return /^[A-Z]+ \/\S* HTTP\/1/.test(bytes);
 }
 
 /** Without the headers that belong to one connection, which `fetch` sets by itself. */
@@ -97,7 +98,7 @@ export function returnsValue(conversations: readonly Conversation[]): boolean {
 export function pairIn(
   take: readonly Conversation[],
   { key, value }: Entry,
-): Record<keyof Calls, Request> | undefined {
+): Record<'write' | 'read', Request> | undefined {
   const requests = requestsIn(take).filter(({ sent }) => has(sent, key));
   // A cas has the value too, but is longer.
   const length = requests.find(({ sent }) => has(sent, value))?.sent.length;
@@ -108,48 +109,41 @@ export function pairIn(
 }
 
 /** Undefined if the two takes are not text, have a fixed time, or differ, as in an id that only the client can make. */
-export function callsOf(takes: readonly (readonly Conversation[])[], entry: Entry): Calls | undefined {
+export function requestsOf(takes: readonly (readonly Conversation[])[], entry: Entry): Protocol | undefined {
   const [first, second] = takes.map((take) => pairIn(take, entry));
   if (first === undefined || second === undefined) return undefined;
-  const [write, read] = (['write', 'read'] as const).map((kind): Call | undefined => {
+  const [write, read] = (['write', 'read'] as const).map((kind) => {
     const { sent, before, conversation } = second[kind];
     if (!isHttp(sent) && !isText(conversation.sent + conversation.received)) return undefined;
-    const request = partsOf(sent, entry);
-    if (sent !== first[kind].sent || hasFixedTime(request)) return undefined;
-    const opening = before.filter((turn) => !has(turn.sent, entry.key));
-    return { opening, request, halfCloses: conversation.halfCloses === true };
+    const template = templateOf(sent, entry);
+    if (sent !== first[kind].sent || fixedTime.test(template)) return undefined;
+    const steps = before.filter((turn) => !has(turn.sent, entry.key));
+    return { template, opening: steps.map((turn) => ({ send: turn.sent, until: endOf(turn.received) })) };
   });
-  return write && read && { write, read };
-}
-
-/** With a fixed expiry or timestamp, a correct program would seem to lose writes. */
-function hasFixedTime(parts: readonly Part[]): boolean {
-  const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
-  return parts.some((part) => part.kind === 'bytes' && fixedTime.test(part.bytes));
-}
-
-/** Splits a request or a command at its key and its value. */
-function partsOf(text: string, entry: Entry): readonly Part[] {
-  const parts: Part[] = [];
-  let bytes = '';
-  for (const piece of text.split(token)) {
-    const kind = (['key', 'value'] as const).find((field) => entry[field] === piece);
-    if (kind !== undefined) {
-      // RESP, memcached and netstrings put a length right before its field.
-      const length = new RegExp(`(?<!\\d)${piece.length}(\r?\n|:)$`).exec(bytes);
-      if (length)
-        parts.push({ kind: 'bytes', bytes: bytes.slice(0, length.index) }, { kind: 'length', of: kind });
-      parts.push({ kind: 'bytes', bytes: length?.[1] ?? bytes }, { kind });
-    }
-    bytes = kind === undefined ? bytes + piece : '';
-  }
-  return [...parts, { kind: 'bytes', bytes }];
-}
-
-export function bytesOf(parts: readonly Part[], entry: Entry): string {
-  const fill = (part: Part): string => {
-    if (part.kind === 'bytes') return part.bytes;
-    return part.kind === 'length' ? String(entry[part.of].length) : entry[part.kind];
+  if (!write || !read || !isDeepStrictEqual(write.opening, read.opening)) return undefined;
+  return {
+    write: write.template,
+    read: read.template,
+    ...(write.opening.length > 0 && { opening: write.opening }),
+    ...(second.write.conversation.halfCloses === true && { halfCloses: true }),
+    ...(/^\d+$/.test(entry.key) && { numberedKeys: true }),
   };
-  return parts.map(fill).join('');
+}
+
+function templateOf(text: string, { key, value }: Entry): string {
+  const pieces = text
+    .split(token)
+    .map((piece) => (piece === key ? '{key}' : piece === value ? '{value}' : piece));
+  // RESP, memcached and netstrings put a length right before its field.
+  return pieces
+    .join('')
+    .replaceAll(/\d+(?=(?:\r?\n|:)\{(key|value)\})/g, (length, field: keyof Entry) =>
+      Number(length) === { key, value }[field].length ? `{${field}Length}` : length,
+    );
+}
+
+/** Where a greeting, or the reply to a login, ends. Its text may differ between nodes. */
+export function endOf(reply: string): string {
+  const lines = reply.split('\n');
+  return `^(?:[^\\n]*\\n){${lines.length - 1}}.*${literal(lines.at(-1)!.slice(-2))}`;
 }
