@@ -98,6 +98,8 @@ function startTests(
   const startedMs = performance.now();
   let seedsDone = 0;
   let testsDone = 0;
+  // Whoever names a test or a number of seeds wants to know how many fail.
+  const countsFailures = options.test !== 'all' || options.seeds !== undefined;
   const runWith = async (workers: Workers, range: SeedRange): Promise<FinishedTest | undefined> => {
     const tally = new Tally();
     const settled = new AbortController();
@@ -105,8 +107,7 @@ function startTests(
       if (settled.signal.aborted) return;
       tally.add(trial);
       seedsDone++;
-      // Only the first failure is shown. Whoever names a number of seeds wants to know how many fail.
-      if (trial.outcome === 'failed' && options.seeds === undefined) settled.abort();
+      if (trial.outcome === 'failed' && !countsFailures) settled.abort();
     };
     await workers.runSeeds(range, add, { enough: settled.signal });
     if (tally.seeds < range.count && !settled.signal.aborted) return undefined;

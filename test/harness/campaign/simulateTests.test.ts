@@ -30,16 +30,18 @@ describe('all directed tests in virtual time', () => {
     );
   });
 
-  it('end at their first failing seed, on any number of workers, unless the user names a number', async () => {
-    const chosen = [{ test: 'forgets-after-kill', title: 'forgets', seeds: 20 }];
+  it('end at their first failing seed, on any number of workers, unless the user names a number or a test', async () => {
+    const chosen = [{ test: 'forgets-after-kill', title: 'forgets', seeds: 10 }];
     const counts: (readonly number[])[] = [];
     const count = ({ seeds, failures }: TestResult): unknown => counts.push([seeds, failures.length]);
-    for (const flags of [{ jobs: 1 }, { jobs: 2 }, { jobs: 1, seeds: 3 }])
-      await simulateTests({ model: 'quorum', bug: 'ack-before-write', ...flags }, count, chosen);
+    const options = { model: 'quorum', bug: 'ack-before-write', test: 'all', jobs: 1 };
+    for (const flags of [{}, { jobs: 2 }, { seeds: 3 }, { test: 'forgets-after-kill' }])
+      await simulateTests({ ...options, ...flags }, count, chosen);
     assert.deepEqual(counts, [
       [1, 1],
       [1, 1],
       [3, 3],
+      [10, 10],
     ]);
   });
 
