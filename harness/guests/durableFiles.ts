@@ -117,7 +117,9 @@ export class DurableFiles {
     this.histories.get(inode)?.onChange(size, Infinity);
   }
 
+  /** A file that is not pinned may pass its inode on, and runs would then differ by file system. */
   wrote(inode: string, bytes: number): void {
+    if (!this.isPinned(inode)) return;
     const ends = this.writeEnds.get(inode) ?? [];
     this.writeEnds.set(inode, ends);
     ends.push((ends.at(-1) ?? this.smallestSizes.get(inode) ?? this.synced.get(inode)?.size ?? 0) + bytes);
@@ -212,6 +214,7 @@ export class DurableFiles {
     rmSync(pin);
     this.synced.delete(inode);
     this.smallestSizes.delete(inode);
+    this.writeEnds.delete(inode);
     this.histories.delete(inode);
   }
 

@@ -53,6 +53,8 @@ export function* catchUp(run: FinishedRun): Iterable<Step> {
   if (run.catchUpMs === 0 || progress.stall !== undefined || !progress.isDemandedOf(roster.nodes)) return;
   if (hasChangedMembers(history)) return void caveats.push(message('catch-up-after-change'));
   if (!hasWholeRoster(history)) return void caveats.push(message('catch-up-after-problem'));
+  if (faultEventsIn(history).some((event) => event.kind === 'disk-failed' && 'how' in event.failure))
+    return void caveats.push(message('catch-up-after-corruption'));
   // Such a run lacks the evidence for a pass.
   if (faultEventsIn(history).some((event) => event.kind === 'recovery-write' && !event.ok)) return;
   const isUnfollowed = unfollowedCommit(watch, roster.nodes) !== undefined;

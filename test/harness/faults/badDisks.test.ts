@@ -50,6 +50,17 @@ describe('a log on a failing disk', () => {
   const stoppedIn = (): boolean =>
     readFileSync(join(folder(), 'latest/history.jsonl'), 'utf8').includes('"stopped"');
   const all = 'disk-error,disk-full,corrupt';
+  const tearing = [
+    '--faults',
+    'disk',
+    '--torn-writes',
+    '--fault-interval',
+    '0.3',
+    '--rate',
+    '100',
+    '--seeds',
+    '20',
+  ];
   const short = ['--time-limit', '3', '--fault-interval', '0.5', '--rate', '40'];
 
   for (const [mistake, [fault, account]] of Object.entries(mistakes)) {
@@ -70,7 +81,7 @@ describe('a log on a failing disk', () => {
     itFurther(
       `is found out within 20 seeds of torn writes in ${language} if it has no checksum`,
       async () => {
-        const { code, said } = await run('sim', language, 'no-checksum', '--torn-writes', '--seeds', '20');
+        const { code, said } = await run('sim', language, 'no-checksum', ...tearing);
         assert.equal(code, 1, said);
       },
     );
@@ -92,6 +103,14 @@ describe('a log on a failing disk', () => {
   it('passes if it stops, also where the faults overlap', async () => {
     const { code, said } = await run('sim', 'JavaScript', 'none', '--profile', 'disks', '--seeds', '8');
     assert.equal(code, 0, said);
+  });
+
+  it('needs the sync of its folder in Python too, and passes with it', async function () {
+    needs(this, missingProgram('python3'));
+    const flags = ['--faults', 'disk', '--seeds', '1', ...short];
+    const wrong = await run('sim', 'Python', 'no-folder-sync', ...flags);
+    const right = await run('sim', 'Python', 'none', ...flags);
+    assert.deepEqual([wrong.code, right.code], [1, 0], wrong.said + right.said);
   });
 
   it('is tested at its system calls if it is written in Python', async function () {

@@ -30,6 +30,18 @@ describe('a corruption in a cluster', () => {
     assert.equal(struck({ model: 'quorum', nodes: 3, set: ['r=1', 'w=3'] }).demandsService, false);
   });
 
+  it('excuses its node from catching up, and the trial says so', () => {
+    const campaign = campaignOf({
+      model: 'raft',
+      set: [],
+      profile: 'disks',
+      faults: 'corrupt',
+      timeLimit: 2,
+      rate: 20,
+    });
+    assert.match(JSON.stringify(runTrial(campaign, 1)), /whose data was corrupted may stay away/);
+  });
+
   it('spares the last write where it may be the only copy', () => {
     assert.equal(struck({ model: 'eventual' }).losesEnds, false);
     assert.equal(struck({ model: 'raft', nodes: 1 }).losesEnds, false);

@@ -51,6 +51,11 @@ export const gaveUpMessages = {
     es: ({ node, seconds }) =>
       `no se pudo comprobar que ${node} recibe una escritura que se perdió: mientras estuvo aislado, no se confirmó ninguna en ${seconds} s. Eso solo es correcto si una escritura necesita a todos los nodos`,
   }),
+  'catch-up-after-corruption': entry({
+    en: () => 'did not check that every node catches up, since one whose data was corrupted may stay away',
+    es: () =>
+      'no se comprobó que todos los nodos se ponen al día, porque uno con datos corruptos puede quedarse fuera',
+  }),
   'catch-up-after-problem': entry({
     en: () =>
       'could not check that every node catches up: starting or ending a fault failed, so a node may be down or cut off. Repeat the run',
