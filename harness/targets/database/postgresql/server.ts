@@ -47,8 +47,8 @@ export function isFollowPending({ folder }: DatabaseNode): boolean {
 
 /**
  * The script that runs the server. It executes a `follow` request as soon as the new primary is reachable; a
- * server that starts before then is read-only. The data is small, so it is copied in full. macOS has no
- * `timeout` command.
+ * server that starts before then is read-only. The data is small, so it is copied in full, and again if another primary was
+ * promoted meanwhile. macOS has no `timeout` command.
  */
 const agent = `
 basebackup=$1; ready=$2; nosync=$3; shift 3
@@ -62,9 +62,10 @@ limited() {
   return "$status"
 }
 copy() {
-  rm -rf copy &&
-    limited "$basebackup" --pgdata=copy --dbname="$(leader)" --write-recovery-conf --checkpoint=fast $nosync &&
-    rm -rf database && mv copy database && rm follow
+  source=$(leader) && rm -rf copy &&
+    limited "$basebackup" --pgdata=copy --dbname="$source" --write-recovery-conf --checkpoint=fast $nosync &&
+    [ "$(leader)" = "$source" ] && rm -rf database && mv copy database &&
+    [ "$(leader)" = "$source" ] && rm follow
 }
 trap 'kill -INT "$server"' TERM
 while :; do
