@@ -91,6 +91,15 @@ function labelOf({ isBroken, name }: SubjectView): string {
   return `${isBroken ? '✗ ' : ''}${name}`;
 }
 
+/** Lines differ in their options' values, so the longest name of an option gives way first. */
+export function shortLabel(label: string): string {
+  const excess = label.length - lettersMax;
+  if (excess <= 0) return label;
+  const [name] = (label.match(/\w{5,}=/g) ?? []).toSorted((a, b) => b.length - a.length);
+  if (name === undefined) return `${label.slice(0, lettersMax - 1)}…`;
+  return shortLabel(label.replace(name, `${name.slice(0, Math.max(2, name.length - 2 - excess))}…=`));
+}
+
 interface LinesProps extends Omit<ChartProps, 'source' | 'children'> {
   readonly group: LineGroup;
   readonly lines: readonly Line[];
@@ -146,7 +155,7 @@ export function Lines(props: LinesProps): JSX.Element {
           <path class={`line ${className}`} d={`M${labelsX} ${Math.round(at)}h${sampleWidth}`} />
           <Markers {...{ group, subject }} at={[[labelsX + sampleWidth / 2, Math.round(at)]]} />
           <text class={`line-name ${className}`} x={labelsX + sampleWidth + 4} y={Math.round(at) + 4}>
-            {text.length > lettersMax ? `${text.slice(0, lettersMax - 1)}…` : text}
+            {shortLabel(text)}
           </text>
         </g>
       ))}

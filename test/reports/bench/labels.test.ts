@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { shortLabel } from '../../../reports/bench/lines.tsx';
 import { placeLabels } from '../../../reports/bench/pareto.ts';
 import { downtimeText, downtimeTicks } from '../../../reports/data/availability.ts';
 
@@ -16,4 +17,15 @@ describe('the plot of downtime', () => {
     const [placed] = placeLabels([below, best], []);
     assert.ok(placed!.anchor.y > below.y);
   });
+});
+
+describe('the label of a line', () => {
+  it('keeps the values that tell it from the others', () => {
+    assert.equal(shortLabel('any=2 synchronousCommit=remote_apply'), 'any=2 sync…=remote_apply');
+    assert.equal(shortLabel('any=2 synchronousCommit=on'), 'any=2 synchronousCom…=on');
+    assert.equal(shortLabel('r=1 w=3'), 'r=1 w=3');
+  });
+
+  it('loses its end if no option can be shortened', () =>
+    assert.equal(shortLabel('a'.repeat(30)), `${'a'.repeat(23)}…`));
 });
