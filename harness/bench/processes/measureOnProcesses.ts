@@ -5,8 +5,7 @@
 import type { BenchSubject, Capacity, Measured } from '../../contract/bench.ts';
 import { Interrupted } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
-import { gridLatencyRate, gridRunMs, realLatencyRate } from '../plan/effort.ts';
-import { paceOf } from '../plan/pace.ts';
+import { allowFullPace, latencyRunsOf, paceOf } from '../plan/pace.ts';
 import type { BenchPlan } from '../plan/plan.ts';
 import { realResultsOf } from '../plan/realResults.ts';
 import type { PhaseResults } from '../results.ts';
@@ -18,7 +17,15 @@ import { emptyResults, Unresponsive } from '../unresponsive.ts';
 import type { Workspace } from './freshCluster.ts';
 import { measureInNamespaces } from './inNamespaces.ts';
 import { overheadOf } from './overhead.ts';
-import { measurePhase, stateOf, type FaultPhase, type Phase, type SubjectState } from './phases.ts';
+import {
+  capacitiesOf,
+  measurePhase,
+  stateOf,
+  type FaultPhase,
+  type Figures,
+  type Phase,
+  type SubjectState,
+} from './phases.ts';
 import { preflight } from './preflight.ts';
 import { undisturbed } from './undisturbed.ts';
 import { clusterKey, WarmClusters, type Clusters } from './warmClusters.ts';
@@ -38,35 +45,44 @@ export async function measureOnProcesses(
     .map((subject) => stateOf(plan, subject, !isIn(shortlist, subject)));
   const responsive = (): SubjectState[] => all.filter(({ figures }) => figures.unresponsive === undefined);
   const shortlisted = (): SubjectState[] => responsive().filter(({ isLatencyOnly }) => !isLatencyOnly);
-  let pace = paceOf([]);
-  let latencyPace = pace;
+  const { effort } = plan;
+  let latency = latencyRunsOf(effort, [], hasGrid);
   let error: Error | null = null;
   try {
     await preflightOnce(all, steps, workspace);
     const warm = keepsClusters(plan, all) ? new WarmClusters(workspace) : undefined;
     const clusters = { ...workspace, warm };
     try {
-      await runPhase(plan, { kind: 'throughput' }, shortlisted(), steps, clusters);
+      const continues = plan.usesNamespaces && warm !== undefined && !hasGrid;
+      await runPhase(plan, { kind: 'throughput', continues }, shortlisted(), steps, clusters);
       const [why] = all.flatMap(({ figures }) => figures.unresponsive ?? []);
       if (shortlisted().length === 0 && why !== undefined) throw new Unresponsive(why);
-      const capacities = shortlisted().map(({ figures }) => figures.capacity?.perSecond ?? 0);
-      pace = paceOf(capacities, plan.effort.real.rateMax);
-      const rateMax = hasGrid ? gridLatencyRate(plan.effort) : realLatencyRate(plan.effort);
-      latencyPace = paceOf(capacities, rateMax);
-      const { perSecond } = latencyPace;
-      const lastsMs = hasGrid ? gridRunMs(plan.effort, perSecond) : plan.effort.real.run.lastsMs;
-      const latency = { kind: 'latency', perSecond, lastsMs, probeRate: pace.perSecond } as const;
-      await runPhase(plan, latency, responsive(), steps, clusters);
+      const capacities = capacitiesOf(shortlisted());
+      latency = latencyRunsOf(effort, capacities, hasGrid);
+      if (!continues || !allowFullPace(effort, capacities)) {
+        for (const { figures } of all) forgetLatencies(figures);
+        await runPhase(plan, { kind: 'latency', ...latency }, responsive(), steps, clusters);
+      }
     } finally {
       await warm?.close();
     }
-    const faultRate = Math.min(pace.perSecond, plan.usesNamespaces ? databaseFaultRateMax : Infinity);
+    const faultRate = Math.min(latency.probeRate, plan.usesNamespaces ? databaseFaultRateMax : Infinity);
     await measureFaults(plan, shortlisted(), faultRate, steps, workspace);
   } catch (thrown) {
     // Ctrl-C reaches every process in the terminal, so errors after it are spurious.
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
   }
-  return { measured: resultsOf(plan, all, latencyPace), error };
+  const searched = shortlisted().filter(({ figures }) => figures.capacity !== undefined);
+  const { perSecond } = latency;
+  const pace = { ...paceOf(capacitiesOf(searched), perSecond), perSecond };
+  return { measured: resultsOf(plan, all, pace), error };
+}
+
+/** They were measured at a pace that another subject cannot keep. */
+function forgetLatencies(figures: Figures): void {
+  delete figures.runs;
+  delete figures.undelayed;
+  delete figures.freshness;
 }
 
 /** Once is enough: such subjects are the same program with different options. */

@@ -13,6 +13,7 @@ import type {
 } from '../../contract/bench.ts';
 import { message, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
 import type { Step } from '../plan/duration.ts';
+import { allowFullPace, latencyRunsOf, type LatencyRuns } from '../plan/pace.ts';
 import { systemOf, type BenchPlan } from '../plan/plan.ts';
 import { repetitionRounds, withRepetitions, type Repetition } from '../statistics/throughput.ts';
 import type { BenchSteps } from '../steps.ts';
@@ -29,15 +30,19 @@ import { ofVerdict, undisturbed, type Measurement } from './undisturbed.ts';
 import { withSizesInRequests, type Clusters } from './warmClusters.ts';
 
 /** Plain data, like `Figures`, since a phase may run in another process. Rates are in operations per second. */
-export type Phase =
-  | { readonly kind: 'throughput' }
-  | {
-      readonly kind: 'latency';
-      readonly perSecond: number;
-      readonly lastsMs: number;
-      readonly probeRate: number;
-    }
-  | FaultPhase;
+export type Phase = ThroughputPhase | LatencyPhase | FaultPhase;
+
+interface ThroughputPhase {
+  readonly kind: 'throughput';
+  /** Goes on with latency at full pace if these subjects allow it, which saves starting their clusters again. */
+  readonly continues: boolean;
+}
+
+interface LatencyPhase extends LatencyRuns {
+  readonly kind: 'latency';
+  /** Ends the names of its steps. A slower subject may yet lower the pace, and the journal must then not supply these runs. */
+  readonly mark?: string;
+}
 
 export interface FaultPhase {
   readonly kind: 'failures' | 'lostWrites' | 'verdict';
@@ -82,11 +87,18 @@ export async function measurePhase(
   if (phase.kind === 'throughput') {
     await measureCapacities(plan, all, steps, clusters);
     await repeatCapacities(plan, all, steps, clusters);
+    if (!phase.continues || !allowFullPace(plan.effort, capacitiesOf(all))) return;
+    const latency = { kind: 'latency', ...latencyRunsOf(plan.effort, []), mark: ', at full pace' } as const;
+    await measurePhase(plan, latency, all, steps, clusters);
   } else if (phase.kind === 'latency') {
     await measureLoads(plan, all, phase, steps, clusters);
     for (const state of all.filter(({ isLatencyOnly }) => !isLatencyOnly))
-      await measureFreshness(plan, state, phase.probeRate, steps, clusters);
+      await measureFreshness(plan, state, phase, steps, clusters);
   } else for (const state of all) await measureFault(plan, phase, state, steps, clusters);
+}
+
+export function capacitiesOf(all: readonly SubjectState[]): readonly number[] {
+  return all.map(({ figures }) => figures.capacity?.perSecond ?? 0);
 }
 
 /** Journals only an undisturbed result. */
@@ -155,7 +167,7 @@ async function repeatCapacities(
 async function measureLoads(
   { config: { seed }, loads, pairs, effort, modes }: BenchPlan,
   all: readonly SubjectState[],
-  { perSecond, lastsMs }: { readonly perSecond: number; readonly lastsMs: number },
+  { perSecond, lastsMs, mark = '' }: LatencyPhase,
   steps: BenchSteps,
   clusters: Clusters,
 ): Promise<void> {
@@ -188,14 +200,14 @@ async function measureLoads(
           await measureStep(
             steps,
             clusters,
-            `run ${name}, load ${at}, block ${block}`,
+            `run ${name}, load ${at}, block ${block}${mark}`,
             description,
             run(system),
           ),
         );
         // Directly after the run that it is compared with, because the machine's speed drifts.
         if (!modes.sim || isLatencyOnly || at > 0 || !effort.real.overheadRounds.includes(block)) continue;
-        const step = `overhead ${name}, block ${block}` as const;
+        const step = `overhead ${name}, block ${block}${mark}` as const;
         (figures.undelayed ??= []).push(
           await measureStep(
             steps,
@@ -213,7 +225,7 @@ async function measureLoads(
 async function measureFreshness(
   { config: { seed }, loads: [load], effort }: BenchPlan,
   state: SubjectState,
-  perSecond: number,
+  { probeRate, mark = '' }: LatencyPhase,
   steps: BenchSteps,
   clusters: Clusters,
 ): Promise<void> {
@@ -224,9 +236,9 @@ async function measureFreshness(
   // Replicas on one machine's loopback interface would look fresher than on any network.
   if (isOnLoopback(state.system) && state.system.target.runsAt === undefined) return;
   const description = message('bench-measuring-staleness', { name });
-  state.figures.freshness = await measureStep(steps, clusters, `freshness ${name}`, description, {
+  state.figures.freshness = await measureStep(steps, clusters, `freshness ${name}${mark}`, description, {
     measure: (watched) =>
-      freshnessOf(state.system, { ...watched, ...probes, seed, perSecond: perSecond * rateFactor }),
+      freshnessOf(state.system, { ...watched, ...probes, seed, perSecond: probeRate * rateFactor }),
   });
 }
 

@@ -11,6 +11,18 @@ describe('a benchmark of a database', function () {
   this.timeout(900_000);
   const folder = temporaryFolder();
 
+  it('measures a setting in namespaces, and does not recommend one that loses writes', async function () {
+    needs(this, missingProgram('redis-sentinel'));
+    needsNamespaces(this);
+    const flags = ['--set', 'wait=0', '--guarantee', 'no-lost-writes', '--seed', '1', '--json'];
+    const { stdout, stderr } = await runCommand(['bench', '--system', 'redis', ...flags, '--out', folder()]);
+    const { subjects, answers } = JSON.parse(stdout) as BenchResults;
+    const { loads, capacity, lostWrites } = subjects[0]!.real!;
+    assert.ok(loads[0]!.write.count > 0 && capacity!.perSecond > 0, stderr);
+    assert.ok(lostWrites!.lost! > 0, JSON.stringify(lostWrites));
+    assert.equal(answers[0]?.subject, null);
+  });
+
   itFurther('shows that WAIT costs a round trip, and that Redis loses writes without it', async function () {
     needs(this, missingProgram('redis-sentinel'));
     needsNamespaces(this);
