@@ -3,7 +3,7 @@ import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { SubjectResults } from '../contract/bench.ts';
 import { isBroken, measurementsOf, mostLostWrites, wasLinearizable } from './findings.ts';
 import type { Validity } from '../contract/verdict.ts';
-import { implies } from '../verdict/levels.ts';
+import { implies } from '../verdict/implications.ts';
 
 const freshShare = 0.999;
 

@@ -1,33 +1,4 @@
-/**
- * The consistency levels: what each implies, and which checker decides it for a given sequential spec. A history that
- * satisfies a level also satisfies every level that it implies, so users only need to see the strongest ones.
- *
- *     strict-serializable ─┬─ strong-session-serializable ─┬─ serializable ── snapshot-isolation
- *                          │                               └─ strong-session-snapshot-isolation
- *                          ├─ strong-snapshot-isolation ── strong-session-snapshot-isolation ─┬─ snapshot-isolation
- *                          │                                                                  └─ transactional-causal
- *                          └─ linearizable ─┬─ regular ── no-lost-writes
- *                                           ├─ convergence, mutual-exclusion, never-oversold
- *                                           └─ sequential ─┬─ ccv ─┬─ monotonic-reads
- *                                                          │       └─ cc
- *                                                          └─ cm ──┬─ cc ─── writes-follow-reads, read-your-writes,
- *                                                                  │         monotonic-writes
- *                                                                  └─ pram ─ monotonic-reads, read-your-writes,
- *                                                                            monotonic-writes
- *
- *     snapshot-isolation and transactional-causal ── read-atomic ── read-committed ── read-uncommitted
- *
- * The diagram holds for the checkers as implemented, and a fuzz test verifies that no checker rejects a history that
- * a stronger one accepts. Some edges are absent on purpose:
- * - Causal consistency includes session order, so isolation levels that ignore sessions do not imply it.
- * - cc does not imply monotonic reads. It lets a session reorder concurrent writes for each read, so the session may
- *   read 1, 2 and then 1 again. ccv and PRAM forbid that.
- * - A regular register shows a session its own writes, but its checker ignores the value that an open cas matched.
- *
- * Sources: Jepsen's hierarchy of consistency models; Bouajjani et al. (POPL 2017) for cc, ccv and cm; Brzezinski et
- * al. (2004) for the session guarantees. These checkers test only what clients can observe, so here the four session
- * guarantees together are weaker than causal consistency.
- */
+/** Which checker decides each consistency level, for a given sequential spec. */
 import type { Guarantee } from '../contract/guarantee.ts';
 import { shareOf } from '../checkers/budget.ts';
 import { causal, type CausalLevel } from '../checkers/causal/causal.ts';
@@ -47,6 +18,7 @@ import {
   type VisibilityLevel,
 } from '../checkers/transactions/visibility/index.ts';
 import { partitioned } from '../history/partitioned.ts';
+import { implies } from './implications.ts';
 import { linearizableFirst, remembered } from './linearizableFirst.ts';
 import { orReplayed } from './repeatedValues.ts';
 import { append } from '../specs/kv.ts';
@@ -54,108 +26,54 @@ import { log } from '../specs/log.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import { withInitialState, requiringEmptyStart, type Subject } from './initialState.ts';
 
+export { implies };
 export type { Subject } from './initialState.ts';
 
-interface Level {
-  /** The levels that this level directly implies. */
-  readonly implies: readonly Guarantee[];
-  /** The level's checker, or null if the level does not apply to this spec (e.g. mutual exclusion for a register). */
-  checker(subject: Subject): Checker | null;
-}
+/** A level's checker, or null if the level does not apply to this spec (e.g. mutual exclusion for a register). */
+type CheckerOf = (subject: Subject) => Checker | null;
 
 /**
  * All levels, in the order in which they are checked: linear and polynomial checks before searches, and a level
  * before those that its violation would refute. Linearizability comes first, because it usually takes near-linear
  * time, and if it holds, no other level needs checking.
  */
-const levels: Readonly<Record<Guarantee, Level>> = {
-  linearizable: {
-    implies: ['regular', 'sequential', 'convergence', 'mutual-exclusion', 'never-oversold'],
-    checker: singleObjectLevel(linearizableOf),
-  },
-  'strict-serializable': {
-    implies: ['strong-session-serializable', 'strong-snapshot-isolation', 'linearizable'],
-    checker: strictSerializable,
-  },
-  'mutual-exclusion': {
-    implies: [],
-    checker: (subject) =>
-      lockSpecs.has(subject.spec.name) ? objects.mutualExclusion(subject.spec, initialOption(subject)) : null,
-  },
-  'never-oversold': {
-    implies: [],
-    checker: (subject) =>
-      stockSpecs.has(subject.spec.name) ? objects.neverOversold(subject.spec, initialOption(subject)) : null,
-  },
-  convergence: {
-    implies: [],
-    // Polls can start and end at any offset, so a difference between two of them proves nothing.
-    checker: (subject) =>
-      subject.spec.name === log.name
-        ? null
-        : singleObjectLevel(({ spec }) => objects.convergence(spec))(subject),
-  },
-  'no-lost-writes': {
-    implies: [],
-    checker: singleObjectLevel((subject) => objects.noLostWrites(subject.spec, subject)),
-  },
-  'read-your-writes': { implies: [], checker: sessionLevel('read-your-writes') },
-  'monotonic-reads': { implies: [], checker: sessionLevel('monotonic-reads') },
-  'monotonic-writes': { implies: [], checker: sessionLevel('monotonic-writes') },
-  'writes-follow-reads': { implies: [], checker: sessionLevel('writes-follow-reads') },
-  pram: {
-    implies: ['read-your-writes', 'monotonic-reads', 'monotonic-writes'],
-    checker: causalLevel('pram'),
-  },
-  cc: {
-    implies: ['read-your-writes', 'monotonic-writes', 'writes-follow-reads'],
-    checker: causalLevel('cc'),
-  },
-  ccv: { implies: ['cc', 'monotonic-reads'], checker: causalLevel('ccv') },
-  regular: {
-    implies: ['no-lost-writes'],
-    checker: (subject) => (subject.spec.accesses ? regular(subject.spec, initialOption(subject)) : null),
-  },
-  'read-uncommitted': { implies: [], checker: isolationLevel('read-uncommitted') },
-  'read-committed': { implies: ['read-uncommitted'], checker: isolationLevel('read-committed') },
-  'read-atomic': { implies: ['read-committed'], checker: visibilityLevel('read-atomic') },
-  'transactional-causal': { implies: ['read-atomic'], checker: visibilityLevel('transactional-causal') },
-  'snapshot-isolation': { implies: ['read-atomic'], checker: isolationLevel('snapshot-isolation') },
-  'strong-snapshot-isolation': {
-    implies: ['strong-session-snapshot-isolation'],
-    checker: isolationLevel('strong-snapshot-isolation'),
-  },
-  'strong-session-snapshot-isolation': {
-    implies: ['snapshot-isolation', 'transactional-causal'],
-    checker: isolationLevel('strong-session-snapshot-isolation'),
-  },
-  'strong-session-serializable': {
-    implies: ['serializable', 'strong-session-snapshot-isolation'],
-    checker: isolationLevel('strong-session-serializable'),
-  },
-  serializable: { implies: ['snapshot-isolation'], checker: isolationLevel('serializable') },
-  cm: { implies: ['cc', 'pram'], checker: causalLevel('cm') },
-  sequential: {
-    implies: ['ccv', 'cm'],
-    checker: singleObjectLevel((subject) =>
-      withInitialState((spec) => sequential(spec, initialOption(subject)), subject),
-    ),
-  },
+const levels: Readonly<Record<Guarantee, CheckerOf>> = {
+  linearizable: singleObjectLevel(linearizableOf),
+  'strict-serializable': strictSerializable,
+  'mutual-exclusion': (subject) =>
+    lockSpecs.has(subject.spec.name) ? objects.mutualExclusion(subject.spec, initialOption(subject)) : null,
+  'never-oversold': (subject) =>
+    stockSpecs.has(subject.spec.name) ? objects.neverOversold(subject.spec, initialOption(subject)) : null,
+  // Polls can start and end at any offset, so a difference between two of them proves nothing.
+  convergence: (subject) =>
+    subject.spec.name === log.name
+      ? null
+      : singleObjectLevel(({ spec }) => objects.convergence(spec))(subject),
+  'no-lost-writes': singleObjectLevel((subject) => objects.noLostWrites(subject.spec, subject)),
+  'read-your-writes': sessionLevel('read-your-writes'),
+  'monotonic-reads': sessionLevel('monotonic-reads'),
+  'monotonic-writes': sessionLevel('monotonic-writes'),
+  'writes-follow-reads': sessionLevel('writes-follow-reads'),
+  pram: causalLevel('pram'),
+  cc: causalLevel('cc'),
+  ccv: causalLevel('ccv'),
+  regular: (subject) => (subject.spec.accesses ? regular(subject.spec, initialOption(subject)) : null),
+  'read-uncommitted': isolationLevel('read-uncommitted'),
+  'read-committed': isolationLevel('read-committed'),
+  'read-atomic': visibilityLevel('read-atomic'),
+  'transactional-causal': visibilityLevel('transactional-causal'),
+  'snapshot-isolation': isolationLevel('snapshot-isolation'),
+  'strong-snapshot-isolation': isolationLevel('strong-snapshot-isolation'),
+  'strong-session-snapshot-isolation': isolationLevel('strong-session-snapshot-isolation'),
+  'strong-session-serializable': isolationLevel('strong-session-serializable'),
+  serializable: isolationLevel('serializable'),
+  cm: causalLevel('cm'),
+  sequential: singleObjectLevel((subject) =>
+    withInitialState((spec) => sequential(spec, initialOption(subject)), subject),
+  ),
 };
 
 export const levelsByCost = Object.keys(levels) as readonly Guarantee[];
-
-/** Whether every history that satisfies `stronger` also satisfies `weaker`. A level implies itself. */
-export function implies(stronger: Guarantee, weaker: Guarantee): boolean {
-  return implied.get(stronger)?.has(weaker) === true;
-}
-
-/** The transitive closure of the implications. */
-const implied = new Map(levelsByCost.map((level) => [level, impliedBy(level)]));
-
-function impliedBy(level: Guarantee): ReadonlySet<Guarantee> {
-  return new Set([level, ...levels[level].implies.flatMap((weaker) => [...impliedBy(weaker)])]);
-}
 
 const realTimeLevels: ReadonlySet<Guarantee> = new Set([
   'strict-serializable',
@@ -187,7 +105,7 @@ export function strongest(held: readonly Guarantee[]): Guarantee[] {
 export function checkerOf(level: Guarantee, subject: Subject): Checker | null {
   const { spec, initial } = subject;
   if (spec.name !== append.name || !isListLevel(level)) {
-    const checker = levels[level].checker(subject);
+    const checker = levels[level](subject);
     const isCostly = checker !== null && costly.has(level);
     return byPartition(
       isCostly ? linearizableFirst(checker, linearizableOf(subject), subject) : checker,
@@ -231,26 +149,26 @@ function linearizableOf(subject: Subject): Checker {
 }
 
 /** For a level that does not apply to multi-key transactions. */
-function singleObjectLevel(make: (subject: Subject) => Checker): Level['checker'] {
+function singleObjectLevel(make: (subject: Subject) => Checker): CheckerOf {
   return (subject) => (hasTransactions(subject.spec) ? null : make(subject));
 }
 
-function isolationLevel(level: IsolationLevel & Guarantee): Level['checker'] {
+function isolationLevel(level: IsolationLevel & Guarantee): CheckerOf {
   return ({ spec, initial }) =>
     isTransactional(spec) ? orReplayed(isolation(level, spec, initial), spec, initial) : null;
 }
 
-function visibilityLevel(level: VisibilityLevel): Level['checker'] {
+function visibilityLevel(level: VisibilityLevel): CheckerOf {
   return ({ spec, initial }) =>
     hasVisibility(spec) ? orReplayed(visibility(level, spec, initial), spec, initial) : null;
 }
 
-function causalLevel(level: CausalLevel): Level['checker'] {
+function causalLevel(level: CausalLevel): CheckerOf {
   return (subject) =>
     subject.spec.accesses ? orSequential(causal(level, subject.spec, initialOption(subject)), subject) : null;
 }
 
-function sessionLevel(level: SessionLevel): Level['checker'] {
+function sessionLevel(level: SessionLevel): CheckerOf {
   return (subject) =>
     subject.spec.accesses
       ? orSequential(sessionGuarantee(level, subject.spec, initialOption(subject)), subject)
@@ -298,7 +216,7 @@ function strictSerializable(subject: Subject): Checker | null {
   const { spec, initial } = subject;
   if (hasTransactions(spec))
     return orReplayed(isolation('strict-serializable', spec, initial), spec, initial);
-  const checker = levels.linearizable.checker(subject);
+  const checker = levels.linearizable(subject);
   return checker && { ...checker, name: 'strict-serializable', sameAs: 'linearizable' };
 }
 

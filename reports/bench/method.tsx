@@ -5,7 +5,7 @@ import type { Distribution } from '../../harness/contract/latency.ts';
 import { commandIn } from '../../harness/text/commandIn.ts';
 import { count, listed, percent, milliseconds } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import { Facts } from '../panels/environment.tsx';
+import { Facts } from '../panels/fact.tsx';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { Table } from './table.tsx';

@@ -1,8 +1,6 @@
 /** Labels for the fields of a run's JSON files. A field without a translation is shown as it is spelt there. */
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { words } from './format.ts';
-import { verbOf } from './describe.ts';
-import { outcomeNames, type ShownOutcome } from './outcomes.ts';
 
 /** Statistics whose names in the literature say nothing by themselves. */
 const english = new Map([
@@ -102,15 +100,9 @@ const spanish = new Map(
   }),
 );
 
-/** The field that counts one outcome of one kind of operation, such as `read ok`. */
-function outcomeField(field: string, language: Language): string | undefined {
-  const [, f, outcome] = /^(.+) (ok|fail|info)$/.exec(field) ?? [];
-  return f && `${verbOf(f, language)}: ${outcomeNames[language][outcome as ShownOutcome]}`;
-}
-
 const labels: ByLanguage<(field: string) => string> = {
   en: (field) => english.get(field) ?? words(field),
-  es: (field) => spanish.get(field) ?? outcomeField(field, 'es') ?? field,
+  es: (field) => spanish.get(field) ?? field,
 };
 
 export function fieldName(field: string, language: Language): string {

@@ -5,6 +5,8 @@ import type { Language } from '../../harness/contract/language.ts';
 import { phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
+import { verbOf } from '../data/describe.ts';
+import { outcomeNames, type ShownOutcome } from '../data/outcomes.ts';
 import { fieldName } from '../data/fieldNames.ts';
 import { atSeconds, count, decimal, listed } from '../data/format.ts';
 import { applicableClaim } from '../data/claim.ts';
@@ -185,7 +187,7 @@ export function Stats({ stats }: { readonly stats: Readonly<Record<string, numbe
     <ul class="stats">
       {Object.entries(stats).map(([name, value]) => (
         <li key={name}>
-          {fieldName(visible(name, 60), language)}{' '}
+          {statisticName(visible(name, 60), language)}{' '}
           <b>
             {Number.isInteger(value)
               ? count(value, language)
@@ -281,4 +283,11 @@ function Implication({
   const by = impliedBy[level];
   if (by === undefined) return null;
   return <small>{held.includes(level) ? ` ${words.impliedBy} ${by}` : ` ${words.requires} ${by}`}</small>;
+}
+
+/** Some count one outcome of one kind of operation, such as `read ok`. */
+function statisticName(field: string, language: Language): string {
+  const [, f, outcome] = /^(.+) (ok|fail|info)$/.exec(field) ?? [];
+  if (f === undefined || language === 'en') return fieldName(field, language);
+  return `${verbOf(f, language)}: ${outcomeNames[language][outcome as ShownOutcome]}`;
 }

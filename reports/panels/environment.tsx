@@ -3,13 +3,13 @@ import type { JSX } from 'preact';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import { isHeld } from '../../harness/faults/heldFault.ts';
 import { withoutValues } from '../../harness/text/hiddenValues.ts';
-import { fieldName } from '../data/fieldNames.ts';
 import { duration, plural, pluralEs } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { Json } from '../../harness/base/json.ts';
 import type { ReportView } from '../data/view.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { Panel } from '../page/panel.tsx';
+import { Facts } from './fact.tsx';
 
 const english = {
   title: 'Environment and configuration',
@@ -73,30 +73,6 @@ function factsOf(
     name === 'options' ? optionPrefix + field : `${name} ${field}`,
     text(setting),
   ]);
-}
-
-/** A table of facts, in the order given. */
-export function Facts({
-  name,
-  facts,
-}: {
-  readonly name: string;
-  readonly facts: readonly (readonly [name: string, value: string])[];
-}): JSX.Element {
-  const language = useLanguage();
-  return (
-    <table>
-      <caption>{name}</caption>
-      <tbody>
-        {facts.map(([label, value]) => (
-          <tr key={label}>
-            <th scope="row">{fieldName(visible(label, 60), language)}</th>
-            <td>{visible(value, 400)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
 }
 
 function Schedule({ schedule }: Pick<ReportView['config'], 'schedule'>): JSX.Element {
