@@ -22,6 +22,7 @@ import { protocols } from './deployment/protocols.ts';
 import { smallestClusterFor } from './deployment/smallestCluster.ts';
 import { shortTable } from '../../reports/bench/shortTable.ts';
 import { viewOf } from '../../reports/bench/view.ts';
+import { localized } from '../contract/messages/index.ts';
 import type { PageOptions } from '../../reports/bench/report.tsx';
 
 type BySubjectName = ReadonlyMap<string, Measured>;
@@ -120,7 +121,7 @@ export async function writeResults(
   const { renderBench, plotsOf } = await import('../../reports/bench/report.tsx');
   const html = renderBench(results, metadata, page);
   folder.write('bench.html', html);
-  folder.write('table.csv', shortTable(viewOf(results, {}, page.language)));
+  folder.write('table.csv', shortTable(viewOf(localized(results, page.language ?? 'en'), {}, page.language)));
   for (const [name, svg] of plotsOf(html)) {
     mkdirSync(folder.file('plots'), { recursive: true });
     folder.write(`plots/${name}`, svg);

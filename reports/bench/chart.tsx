@@ -1,15 +1,19 @@
 /** Shared chart components: frame, grid, axes, legend and non-overlapping line labels. A chart must make sense in a file of its own. */
 import type { ComponentChildren, JSX } from 'preact';
+import { useContext } from 'preact/hooks';
 import { milliseconds } from '../data/format.ts';
-import { useWords } from '../page/language.ts';
+import { useLanguage, useWords } from '../page/language.ts';
+import { describeQuestion } from './decision/answer.ts';
+import { PageDecisions } from './state.ts';
+import type { BenchView } from './view.ts';
 import { controlWords } from './words/control.ts';
 import { round } from '../plots/round.ts';
 import type { Language } from '../../harness/contract/language.ts';
 
 /** In SVG units; the page scales the chart to the width of a column. */
-const chartWidth = 560;
+export const chartWidth = 560;
 /** Without the legend. */
-const chartHeight = 324;
+export const chartHeight = 324;
 const margin = { left: 70, right: 14, top: 46, bottom: 44 };
 export const plotHeight = chartHeight - margin.top - margin.bottom;
 export const plotWidth = chartWidth - margin.left - margin.right;
@@ -45,6 +49,8 @@ export interface ChartProps {
   readonly title: string;
   /** Whether its figures are simulated, measured or computed. */
   readonly source: string;
+  /** Set if it shows only one size, and so states only that size's requirements. */
+  readonly size?: BenchView['size'];
   /** A one-sentence summary of the chart and its main numbers, for screen readers. */
   readonly description: string;
   readonly xTicks: readonly Tick[];
@@ -74,20 +80,33 @@ function placed(legend: readonly LegendEntry[]): readonly (LegendEntry & Record<
   });
 }
 
+/** Breaks a text into lines that fit the chart. */
+function wrapped(text: string): readonly string[] {
+  const length = Math.floor((chartWidth - 12) / letterWidths.legend);
+  return text.match(new RegExp(`\\S.{0,${length}}(?= |$)|\\S+`, 'g')) ?? [];
+}
+
 export function Chart(props: ChartProps): JSX.Element {
   const words = useWords(controlWords);
   const { id, title, source, description, legend = [], addedHeight = 0, background, children } = props;
   const entries = placed(legend);
-  const height = (entries.at(-1)?.y ?? chartHeight - 12) + 12 + addedHeight;
+  const language = useLanguage();
+  const questions = useContext(PageDecisions)
+    .filter(({ size }) => props.size === undefined || size?.count === props.size.count)
+    .map((decision) => describeQuestion(decision, language));
+  const footer = questions.flatMap(wrapped);
+  const footerTop = (entries.at(-1)?.y ?? chartHeight - 12) + 12 + addedHeight;
+  const height = footerTop + footer.length * labelPitch + 6;
   const titleScale = Math.min(1, (chartWidth - 12) / (title.length * letterWidths.title));
   return (
-    <div class="scroll">
+    <div class={addedHeight === 0 ? 'scroll even' : 'scroll'}>
       <svg
         class="plot chart"
         id={id}
         width={chartWidth}
         height={height}
         viewBox={`0 0 ${chartWidth} ${height}`}
+        preserveAspectRatio="xMidYMin slice"
         role="img"
         aria-labelledby={`${id}-t ${id}-d`}
       >
@@ -113,10 +132,31 @@ export function Chart(props: ChartProps): JSX.Element {
             </text>
           </g>
         ))}
+        {footer.map((line, at) => (
+          <text key={at} class="tick remark" x={6} y={footerTop + (at + 1) * labelPitch - 2}>
+            {line}
+          </text>
+        ))}
       </svg>
-      <button class="save" type="button" aria-describedby={`${id}-t`}>
-        {words.savePng}
-      </button>
+      {/* On a phone, the chart's own small print would be too small. */}
+      <div class="key small-print">
+        {legend.map(({ mark, text }) => (
+          <span key={text}>
+            <svg class="plot" viewBox="-9 -9 18 18" aria-hidden="true">
+              {mark}
+            </svg>
+            {text}
+          </span>
+        ))}
+        <p>{[`${source}.`, ...questions].join(' ')}</p>
+      </div>
+      <p class="save">
+        {['svg', 'png'].map((format) => (
+          <button key={format} type="button" value={format} aria-describedby={`${id}-t`}>
+            {`${words.saveAs} ${format.toUpperCase()}`}
+          </button>
+        ))}
+      </p>
     </div>
   );
 }

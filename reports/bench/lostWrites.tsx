@@ -68,6 +68,7 @@ export function LostWritesChart({ view }: { readonly view: BenchView }): JSX.Ele
   return (
     <div>
       <Chart
+        size={size}
         id={size ? `lost-writes-${size.count}` : 'lost-writes'}
         title={words.costAndLoss + (size ? `: ${describeSize(size, language)}` : '')}
         description={`${words.lostWrites}. ${lost.join('; ')}.`}

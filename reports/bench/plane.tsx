@@ -3,6 +3,7 @@
  * and CSS, so it works without JavaScript: each cell contains every metric, and the style sheet shows one.
  */
 import type { JSX } from 'preact';
+import { useContext } from 'preact/hooks';
 import { share, milliseconds } from '../data/format.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { decidingMetrics, measuredMetrics, shadeOf, describeNodeDown, type Metric } from './metrics.ts';
@@ -12,6 +13,7 @@ import { Lesson } from './lesson.tsx';
 import { OverlapLegend } from './overlap.tsx';
 import { subjectAt, isAbd, formatQuorum, titleOf, type Plane } from './planes.ts';
 import { viewsBySize } from './sizes.ts';
+import { PageState } from './state.ts';
 import { msAt, responseOf, tailOf } from './tail.ts';
 import { Badges } from './subjectName.tsx';
 import type { BenchView, SubjectView } from './view.ts';
@@ -55,11 +57,20 @@ export function Planes({
 }
 
 function MetricSelector({ figures }: { readonly figures: readonly Metric[] }): JSX.Element {
+  const { fields, choose } = useContext(PageState);
+  const selected = figures.find(({ id }) => id === fields.get('figure')) ?? figures[0];
   return (
     <>
-      {figures.map(({ id, name }, index) => (
+      {figures.map(({ id, name }) => (
         <>
-          <input type="radio" name="figure" id={`show-${id}`} checked={index === 0} />
+          <input
+            type="radio"
+            name="figure"
+            id={`show-${id}`}
+            checked={id === selected?.id}
+            autocomplete="off"
+            onChange={() => choose('figure', id)}
+          />
           <label for={`show-${id}`}>{name}</label>
         </>
       ))}

@@ -7,6 +7,7 @@ import { useLanguage, useWords } from '../page/language.ts';
 import { round } from '../plots/round.ts';
 import { Chart, latencyTicks, markerPath, plotHeight, plotWidth, type LegendEntry } from './chart.tsx';
 import { idsOf, isCovered, subjectAt, titleOf, type Plane } from './planes.ts';
+import { viewsBySize } from './sizes.ts';
 import { kinds, msAt, responseOf, tailOf, type Kind } from './tail.ts';
 import { sourceOf, type BenchView } from './view.ts';
 import { chartWords } from './words/chart.ts';
@@ -56,6 +57,9 @@ function QuorumLatency(props: {
   return (
     <Chart
       id={id}
+      size={
+        viewsBySize(view).find(({ subjects }) => plane.subjects.every((one) => subjects.includes(one)))?.size
+      }
       title={`${words.byQuorums}: ${titleOf(plane, language)}`}
       source={sourceOf(view, mode)}
       description={words.aboutByQuorums(tail)}

@@ -1,5 +1,5 @@
 /** The top of the page: what was compared, and the recommendation. */
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { SubjectResults } from '../../harness/contract/bench.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
@@ -27,9 +27,12 @@ export function headline(view: BenchView): string {
 export function Recommendations({
   view,
   isRunning,
+  children,
 }: {
   readonly view: BenchView;
   readonly isRunning: boolean;
+  /** The controls. Above the answers, they stay in place when those change in height. */
+  readonly children: ComponentChildren;
 }): JSX.Element {
   const language = useLanguage();
   const words = useWords(pageWords);
@@ -43,6 +46,7 @@ export function Recommendations({
         {view.results.network.clients && ` ${clientsSentence(view.results.network, language)}`}
       </p>
       {isPartial && <p class="warning">{isRunning ? words.running : words.interrupted}</p>}
+      {children}
       {viewsBySize(view).map((one) => (
         <Recommendation key={one.size?.count} view={one} />
       ))}
@@ -59,7 +63,7 @@ function Recommendation({ view }: { readonly view: BenchView }): JSX.Element {
   return (
     <>
       <div class="choice">
-        <Choice data={decision} requirements={decision.initial} />
+        <Choice data={decision} />
       </div>
       {remarks.length > 0 && (
         <p class="note">

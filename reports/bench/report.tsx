@@ -1,44 +1,22 @@
-/**
- * Renders bench.json as one self-contained HTML page. A pure function. Only the controls need JavaScript.
- * Each section has its own file.
- */
+/** Renders bench.json as one self-contained HTML page. A pure function. Only the controls need JavaScript. */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { BenchResults } from '../../harness/contract/bench.ts';
+import { localized } from '../../harness/contract/messages/index.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
 import { benchScript } from '../../harness/build/reportScripts.ts';
 import { documentOf } from '../page/document.ts';
 import type { Language } from '../../harness/contract/language.ts';
-import { Recommendations, headline } from './recommendations.tsx';
-import { Capacity } from './capacity.tsx';
+import { headline } from './recommendations.tsx';
 import { counterexampleStyle } from './counterexamples.tsx';
-import { Controls } from './decision/controls.tsx';
-import { decisionOf } from './decision/data.ts';
-import { Failures } from './failures.tsx';
-import { MetricsTable } from './metricsTable.tsx';
-import { Freshness } from './freshness.tsx';
-import { lineGroupsOf } from './lines.tsx';
-import { LostWritesChart } from './lostWrites.tsx';
-import { Method } from './method.tsx';
-import { PercentileCurves } from './percentiles.tsx';
-import { Planes } from './plane.tsx';
-import { planesOf } from './planes.ts';
-import { RealProcesses } from './real.tsx';
-import { Reference, referenceStyle } from './reference.tsx';
-import { Regions, regionsStyle } from './regions.tsx';
-import { QuorumLatencies } from './quorumLatency.tsx';
-import { viewsBySize } from './sizes.ts';
+import { BenchPage, type BenchData } from './page.tsx';
+import { referenceStyle } from './reference.tsx';
+import { regionsStyle } from './regions.tsx';
 import { standalone } from './standalone.ts';
-import { Scaling } from './scaling.tsx';
+import { initialState } from './state.ts';
 import { style } from './style.ts';
-import { Tradeoff } from './tradeoff.tsx';
-import { Verdicts } from './verdicts.tsx';
-import { Versions } from './versions.tsx';
 import { viewOf } from './view.ts';
-import { Panel } from '../page/panel.tsx';
-import { Deployments } from './deployments.tsx';
-import { PageLanguage, useLanguage, useWords } from '../page/language.ts';
 import { pageWords } from './words/page.ts';
 
 export interface PageOptions {
@@ -53,64 +31,21 @@ export function renderBench(
   environment: Environment,
   { isRunning = false, language = 'en' }: PageOptions = {},
 ): string {
-  const words = pageWords[language];
-  const view = viewOf(results, environment, language);
-  const planes = planesOf(view.subjects);
-  const groups = lineGroupsOf(view, planes);
-  const sizes = viewsBySize(view);
-  const decisions = sizes.map(decisionOf);
-  const rendered = (part: JSX.Element): string =>
-    renderToString(<PageLanguage.Provider value={language}>{part}</PageLanguage.Provider>);
-  const main = rendered(
+  const data: BenchData = { results: localized(results, language), environment, language, isRunning };
+  const main = renderToString(
     <main>
-      <Recommendations view={view} isRunning={isRunning} />
-      <Reference subjects={view.subjects} />
-      {/* A pruned grid may lack the best size for other requirements. */}
-      {decisions.flatMap(({ profiles }) => profiles).length > 1 && !results.isGridPruned && (
-        <Controls view={view} decisions={decisions} />
-      )}
-      {planes && <QuorumLatencies view={view} planes={planes} />}
-      <Deployments view={view} hasGrid={planes !== null} />
-      {planes ? (
-        <Planes view={view} planes={planes} />
-      ) : (
-        <Panel id="figures" title={words.allConfigurations} isOpen={!results.search}>
-          <MetricsTable view={view} />
-        </Panel>
-      )}
-      {view.subjects.some(({ measured }) => measured) && (
-        <Panel id="charts" title={words.latencyAndFreshness} isOpen={planes === null && !results.search}>
-          <div class="columns">
-            {sizes.map((one) => (
-              <LostWritesChart key={one.size?.count} view={one} />
-            ))}
-            <PercentileCurves groups={groups} />
-            {groups.map((group) => (
-              <Freshness key={group.id} group={group} />
-            ))}
-            {sizes.map((one) => (
-              <Tradeoff key={one.size?.count} view={one} />
-            ))}
-          </div>
-        </Panel>
-      )}
-      <Regions view={view} />
-      <Versions subjects={view.subjects} />
-      <Scaling subjects={view.subjects} />
-      <RealProcesses view={view} />
-      <Failures subjects={view.subjects} failureProbability={results.failureProbability} />
-      <Capacity view={view} />
-      <Verdicts subjects={view.subjects} />
-      <Method view={view} />
+      <BenchPage data={data} state={initialState} />
     </main>,
   );
-  const title = visible(words.withSeed(headline(view), results.seed));
+  const title = visible(
+    pageWords[language].withSeed(headline(viewOf(data.results, {}, language)), results.seed),
+  );
   return documentOf({
     title,
     language,
-    body: rendered(<SectionLinks main={main} />) + main,
+    body: renderToString(<SectionLinks main={main} language={language} />) + main,
     style: style + regionsStyle + counterexampleStyle + referenceStyle,
-    packed: Buffer.from(JSON.stringify(decisions)),
+    packed: Buffer.from(JSON.stringify(data)),
     ownScript: benchScript(),
   });
 }
@@ -125,8 +60,8 @@ function sectionNamesIn(language: Language): Readonly<Record<string, string>> {
   const words = pageWords[language];
   return {
     answers: words.recommendation,
-    reference: words.referenceLink,
     controls: words.yourNeeds,
+    reference: words.referenceLink,
     latency: words.latency,
     deployments: words.deployments,
     plane: words.configurations,
@@ -144,9 +79,14 @@ function sectionNamesIn(language: Language): Readonly<Record<string, string>> {
 }
 
 /** Links to the sections that are present on this page. */
-function SectionLinks({ main }: { readonly main: string }): JSX.Element {
-  const language = useLanguage();
-  const words = useWords(pageWords);
+function SectionLinks({
+  main,
+  language,
+}: {
+  readonly main: string;
+  readonly language: Language;
+}): JSX.Element {
+  const words = pageWords[language];
   return (
     <nav aria-label={words.sections}>
       {Object.entries(sectionNamesIn(language))

@@ -1,6 +1,6 @@
 /**
  * Makes a chart of the page into an SVG file for a document. Word processors know neither the page's classes nor CSS variables,
- * so each class becomes plain attributes, for white paper. The page's script uses this too, to save a PNG.
+ * so each class becomes plain attributes, for white paper. The page's script uses this too, to save a plot.
  */
 
 type Attributes = Readonly<Record<string, string | number>>;

@@ -1,5 +1,6 @@
 /** The CSS that the benchmark page adds to that of a run report. */
 import { style as runStyle } from '../page/style.ts';
+import { chartHeight, chartWidth } from './chart.tsx';
 import { decidingMetrics, shades } from './metrics.ts';
 import { lineStyles } from './lines.tsx';
 import { dashPatterns } from './standalone.ts';
@@ -38,7 +39,7 @@ header.answers>.note{margin:.2rem 0 0;overflow-wrap:anywhere}
 .choosing input[type=radio]{position:absolute;opacity:0;pointer-events:none}
 .choosing label{border:1px solid var(--line);border-radius:99px;padding:1px 11px;cursor:pointer}
 .choosing label:hover{border-color:var(--ink)}
-.choosing input:checked+label{background:var(--ink);border-color:var(--ink);color:var(--panel);font-weight:600}
+.choosing input:checked+label{background:var(--ink);border-color:var(--ink);color:var(--panel)}
 .choosing input:focus-visible+label{outline:3px solid var(--link);outline-offset:2px}
 .choice-note{margin:0 0 0 6px}
 .lesson{flex-basis:100%;font-size:.97rem}
@@ -85,6 +86,7 @@ ${choices}{display:block}
 .frame.strict{border:2px solid var(--muted)}
 ${tableStyle}
 .figures td{white-space:nowrap}
+.figures tbody th{overflow-wrap:normal}
 #failures thead th{white-space:normal;vertical-align:bottom}
 td.text small{display:block}
 .figures td.text{white-space:normal;min-width:11rem}
@@ -103,8 +105,11 @@ thead td{border-top:0}
 .paper{fill:none}
 .band{fill:var(--good);opacity:.18}
 .plot .remark{font-size:11.5px}
-.save{display:none;margin:2px 2px 4px auto;padding:0 8px;font-size:.78rem}
-@media screen{.scripted .save{display:block}}
+.save{display:none;justify-content:end;gap:6px;margin:2px 2px 4px}
+.save button{padding:0 8px;font-size:.78rem}
+@media screen{.scripted .save{display:flex}}
+.small-print{display:none}
+.small-print .plot{display:inline;width:14px}
 .bars-table caption{font-weight:400;font-size:.88rem}
 ${series}
 .line{fill:none;stroke:var(--series);stroke-width:1.7}
@@ -149,7 +154,9 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .plane .shown b{font-size:1rem}
 .chart{min-width:0;font-size:16px}
 .plot .line-name{font-size:14px}
-.y-name{display:none}
+.y-name,.chart .remark,.chart .key{display:none}
+.even .chart{aspect-ratio:${chartWidth}/${chartHeight}}
+.small-print{display:flex}
 .answer-plot .chart,.answer-plot .chart .line-name{font-size:18px}
 .answer-plot .chart :is(.leader,.line-name:not(.chosen)){display:none}
 .control{margin:10px 0}

@@ -79,6 +79,7 @@ export function Tradeoff({ view }: { readonly view: BenchView }): JSX.Element | 
   return (
     <div>
       <Chart
+        size={size}
         id={size ? `tradeoff-${size.count}` : 'tradeoff'}
         title={words.tradeoff + (size ? `: ${describeSize(size, language)}` : '')}
         description={words.aboutTradeoff(points.length, names)}

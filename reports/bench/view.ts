@@ -25,7 +25,7 @@ import type { Environment } from '../data/view.ts';
 import { worstUnavailability } from '../../harness/decision/availability.ts';
 import { displayNames, hasBothGrids } from './names.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
-import { localized } from '../../harness/contract/messages/index.ts';
+import type { Requirements } from '../../harness/decision/requirements.ts';
 import { survivalOf } from '../../harness/decision/profile.ts';
 
 export interface SubjectView {
@@ -57,10 +57,16 @@ export interface BenchView {
   readonly subjects: readonly SubjectView[];
   /** Set if `subjects` has only those of one size. */
   readonly size?: { readonly option: 'n' | 'nodes'; readonly count: number };
+  /** The requirements that the page's controls have changed, if any. */
+  readonly chosen?: Partial<Requirements>;
 }
 
-export function viewOf(stored: BenchResults, environment: Environment, language: Language = 'en'): BenchView {
-  const results = localized(stored, language);
+/** `results` must be `localized` for the language. That is left to the caller, so that a page needs no catalogue of messages. */
+export function viewOf(
+  results: BenchResults,
+  environment: Environment,
+  language: Language = 'en',
+): BenchView {
   const mode = primaryMode(results.subjects);
   const all = results.subjects.map(({ subject }) => subject);
   const [nameOf, namesProtocol] = [displayNames(all), hasBothGrids(all)];

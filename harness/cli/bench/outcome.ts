@@ -7,6 +7,7 @@ import type { Profile } from '../../decision/profile.ts';
 import { describeSearch } from '../../../reports/bench/deploymentText.ts';
 import { clientsSentence } from '../../../reports/bench/regionView.ts';
 import { modeNames, viewOf, type BenchView } from '../../../reports/bench/view.ts';
+import { localized } from '../../contract/messages/index.ts';
 import { milliseconds } from '../../../reports/data/format.ts';
 import type { BenchResults } from '../../contract/bench.ts';
 import { regionsOf } from '../../latency/networks.ts';
@@ -26,7 +27,7 @@ export function outcomeText(
   isVerbose = false,
   language: Language = 'en',
 ): string {
-  const view = viewOf(results, {}, language);
+  const view = viewOf(localized(results, language), {}, language);
   const problems = problemLines(view);
   if (view.subjects.every(({ measured }) => !measured)) return [...problems, ...footer].join('\n');
   const hasRegions = regionsOf(results.network).length > 0;

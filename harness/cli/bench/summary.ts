@@ -5,6 +5,7 @@ import { describeOutcome } from '../../../reports/bench/failureOutcome.ts';
 import { predictionColumnsIn, predictionRows } from '../../../reports/bench/predictions.ts';
 import { toleranceTables } from '../../../reports/bench/toleranceTables.ts';
 import { modeNames, viewOf, type BenchView, type SubjectView } from '../../../reports/bench/view.ts';
+import { localized } from '../../contract/messages/index.ts';
 import { listed, share, aligned } from '../../../reports/data/format.ts';
 import type { Assessment, Uncompared } from '../../bench/index.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
@@ -44,7 +45,7 @@ export function problemLines({ subjects: views, results, language }: BenchView):
 
 /** Several lines, without a trailing newline. */
 export function benchSummary(results: BenchResults, language: Language = 'en'): string {
-  const view = viewOf(results, {}, language);
+  const view = viewOf(localized(results, language), {}, language);
   const views = view.subjects;
   return [
     ...problemLines(view),

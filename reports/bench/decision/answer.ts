@@ -17,14 +17,13 @@ import { describeRelaxations } from './relaxations.ts';
 import { isConsistentEnough, type Requirements } from '../../../harness/decision/requirements.ts';
 import { describeNextFaster, describeRisks, describeStaleness } from './tradeOffs.ts';
 
-/** Plain data, because the page carries it for its controls. */
 export interface DecisionData {
   /** Subjects with a violation or with errors have none. */
   readonly profiles: readonly Profile[];
   /** Where the latencies come from, unless they are computed. */
   readonly mode: Mode;
   readonly size?: BenchView['size'];
-  /** From the flags and the defaults. */
+  /** From the flags, the defaults and the page's controls. */
   readonly initial: Requirements;
   /** Some subjects have not been measured yet. */
   readonly isUnfinished?: boolean;
@@ -33,9 +32,6 @@ export interface DecisionData {
   /** For the initial requirements. */
   readonly smallestCluster?: SmallestCluster | undefined;
 }
-
-/** The value of a control that leaves each size its own initial requirement. */
-export const bySize = -1;
 
 export interface Answer {
   readonly best: PricedProfile | undefined;
@@ -144,6 +140,13 @@ function describeSmallest({ name, nodes, regions }: SmallestCluster, language: L
   const words = answerWords[language];
   const spread = regions === undefined ? '' : words.inRegions(regions);
   return words.smallestCluster(nodes, spread, name);
+}
+
+/** What a plot's recommendation answers. */
+export function describeQuestion(data: DecisionData, language: Language): string {
+  const { initial, profiles } = data;
+  const requirements = describeRequirements(initial, profiles, language);
+  return answerWords[language].requiredFor(initial.readPercent, withSize(data, language), requirements);
 }
 
 /** Completes `It has to …`. */

@@ -101,6 +101,7 @@ export function AvailabilityChart(props: ChartProps): JSX.Element | null {
   return (
     <div class="answer-plot">
       <Chart
+        size={data.size}
         {...headingOf(props, language)}
         yName={words.downAYear}
         legend={legendOf([...marked, ...unmarked].map(classOf), requirements, language)}

@@ -1,4 +1,4 @@
-/** The answer at the top of the page, with its four metrics and its plot. The browser renders it again when a control changes. */
+/** The answer at the top of the page, with its four metrics and its plot. */
 import type { JSX } from 'preact';
 import { downtimeText } from '../../data/availability.ts';
 import { milliseconds, share } from '../../data/format.ts';
@@ -9,13 +9,10 @@ import { AvailabilityChart } from './availabilityChart.tsx';
 import type { PricedProfile } from '../../../harness/decision/ranking.ts';
 import { downOf, type Requirements } from '../../../harness/decision/requirements.ts';
 
-export function Choice(props: {
-  readonly data: DecisionData;
-  readonly requirements: Requirements;
-}): JSX.Element {
+export function Choice({ data }: { readonly data: DecisionData }): JSX.Element {
   const language = useLanguage();
-  const { data, requirements } = props;
-  const { best, sentence, basis, notes } = answerOf(data, language, requirements);
+  const requirements = data.initial;
+  const { best, sentence, basis, notes } = answerOf(data, language);
   return (
     <div class="columns">
       <article class={best ? 'answer found' : 'answer'} aria-live="polite">

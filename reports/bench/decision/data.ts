@@ -8,7 +8,7 @@ import { copiesOf, profileOf, type Profile } from '../../../harness/decision/pro
 import { withDefaults } from '../../../harness/decision/requirements.ts';
 
 export function decisionOf(view: BenchView): DecisionData {
-  const { results, subjects, language, mode, size } = view;
+  const { results, subjects, language, mode, size, chosen } = view;
   const [load] = subjects.flatMap((subject) => subject.load ?? []);
   const profiles = subjects
     .filter((subject) => !subject.isBroken && !hasErrors(subject))
@@ -32,10 +32,10 @@ export function decisionOf(view: BenchView): DecisionData {
     profiles,
     mode,
     size,
-    initial: withDefaults(given, copies),
+    initial: { ...withDefaults(given, copies), ...chosen },
     isUnfinished: subjects.some(({ measured }) => !measured),
     hasFailing: subjects.some(hasErrors),
-    smallestCluster: results.smallestCluster,
+    smallestCluster: chosen ? undefined : results.smallestCluster,
   };
 }
 

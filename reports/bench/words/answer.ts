@@ -19,6 +19,8 @@ const english = {
   rareReads: 'This mix has too few reads, so they were measured in a load of 50 % reads.',
   rareWrites: 'This mix has too few writes, so they were measured in a load of 50 % writes.',
   required: (requirements: string) => `Required: ${requirements}.`,
+  requiredFor: (readPercent: number, size: string, requirements: string) =>
+    `Required for ${readPercent} % reads${size}: ${requirements}.`,
   writesTake: (time: string) => `writes take ${time} on average`,
   readsTake: (time: string) => `reads take ${time} on average`,
   bothTake: (read: string, write: string) => `reads take ${read} and writes ${write} on average`,
@@ -99,6 +101,8 @@ export const answerWords: ByLanguage<typeof english> = {
     rareWrites:
       'Esta mezcla tiene muy pocas escrituras, así que se midieron en una carga con un 50 % de ellas.',
     required: (requirements) => `Requisitos: ${requirements}.`,
+    requiredFor: (readPercent, size, requirements) =>
+      `Requisitos para un ${readPercent} % de lecturas${size}: ${requirements}.`,
     writesTake: (time) => `las escrituras tardan ${time} de media`,
     readsTake: (time) => `las lecturas tardan ${time} de media`,
     bothTake: (read, write) => `las lecturas tardan ${read} y las escrituras ${write} de media`,

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { renderBench } from '../../../reports/bench/report.tsx';
+import { itDeeper } from '../../depth.ts';
 import { pageOpener } from '../chromium.ts';
+import { assertAddressHoldsState, clickAny, type Visit } from '../randomVisit.ts';
 import { bothGrids } from './bothGrids.ts';
 import { withTolerances } from './profiles.ts';
 import { quorumBench } from './syntheticBench.ts';
@@ -26,6 +28,13 @@ const clashes = `[...document.querySelectorAll('svg.chart')].flatMap((chart) => 
     ...looks.filter((look, at) => looks.indexOf(look) < at),
   ];
 })`;
+
+/** The text, the values of the controls, and the shapes of the plots. */
+const everything = `[
+  document.querySelector('main').textContent,
+  [...document.querySelectorAll('.choosing input')].map((one) => (one.type === 'radio' ? one.checked : one.value)),
+  [...document.querySelectorAll('.chart *')].map((one) => ['class', 'x', 'cx', 'd'].map((name) => one.getAttribute(name))).join(),
+]`;
 
 describe('the benchmark page in a browser', () => {
   const openFolded = pageOpener();
@@ -52,17 +61,73 @@ describe('the benchmark page in a browser', () => {
     await page.locator('#requirements').waitFor();
   });
 
-  it('saves a plot as a PNG, also one that a control has drawn again', async () => {
-    const { page, consoleMessages } = await open(renderBench(bothGrids(), {}));
-    await page.locator('label[for=staleness-0]').click();
-    const started = page.waitForEvent('download');
-    await page.locator('.answer-plot').getByRole('button').click();
-    const download = await started;
-    const png = readFileSync(await download.path());
-    assert.deepEqual(
-      [download.suggestedFilename(), png.toString('latin1', 1, 4), png.readUInt32BE(16), consoleMessages],
-      ['availability.png', 'PNG', 1680, []],
+  itDeeper('shows the state in its address, and marks only what its answers recommend', async (isDeep) => {
+    const { page, consoleMessages } = await openFolded(
+      renderBench(withTolerances(quorumBench(1, [2, 3])), {}),
+      {
+        link: '#controls',
+      },
     );
+    const visit: Visit = {
+      async act(prng) {
+        if (prng.chance(0.8)) return clickAny(page, '.choosing label', prng);
+        await page.getByLabel('Each node is down').fill(prng.pick(['0.5', '10', '150']));
+        await page.getByLabel('Each node is down').blur();
+      },
+      async shown() {
+        const best = await page.locator('.sentence strong').allTextContents();
+        const starred = await page.locator('#plane th:has(.chip.recommended) .subject').allTextContents();
+        assert.deepEqual(starred.toSorted(), best.toSorted());
+        for (const mark of ['.cell.recommended', '#latency .band:not(.key *)'])
+          assert.equal(await page.locator(mark).count(), best.length, mark);
+        return page.evaluate(everything);
+      },
+    };
+    await assertAddressHoldsState(page, visit, { seed: 1, rounds: isDeep ? 20 : 1 });
+    assert.deepEqual(consoleMessages, []);
+  });
+
+  it('ignores values in its address that no control offers', async () => {
+    const shownAt = async (link: string) => (await openFolded(html, { link })).page.evaluate(everything);
+    assert.deepEqual(
+      await shownAt('?failures=99&staleness=<b>&failurePercent=-1&figure=x'),
+      await shownAt(''),
+    );
+  });
+
+  it('keeps its controls in place, with the answer and any error in view', async () => {
+    const { page } = await openFolded(renderBench(bothGrids(), {}), {
+      link: '#controls',
+      width: 1280,
+      height: 800,
+    });
+    const before = await page.locator('[for=nines-6]').boundingBox();
+    for (const id of ['staleness-any', 'nines-5', 'failures-0']) await page.click(`[for=${id}]`);
+    await page.getByLabel('Each node is down').fill('150');
+    assert.deepEqual(await page.locator('[for=nines-6]').boundingBox(), before);
+    for (const part of ['.sentence', '[role=alert]']) {
+      const box = await page.locator(part).boundingBox();
+      assert.ok(box && box.y > 0 && box.y + box.height < 800, part);
+    }
+  });
+
+  it('saves a plot as it is shown, with its requirements', async () => {
+    const { page, consoleMessages } = await open(renderBench(bothGrids(), {}), { link: '?readPercent=99' });
+    await page.locator('label[for=staleness-0]').click();
+    const saved = async (format: string): Promise<Buffer> => {
+      const started = page.waitForEvent('download');
+      await page.locator('.answer-plot').getByRole('button', { name: format }).click();
+      const download = await started;
+      assert.equal(download.suggestedFilename(), `availability.${format}`);
+      return readFileSync(await download.path());
+    };
+    const [png, svg] = [await saved('png'), String(await saved('svg'))];
+    assert.deepEqual(
+      [png.toString('latin1', 1, 4), png.readUInt32BE(16), consoleMessages],
+      ['PNG', 1680, []],
+    );
+    assert.match(svg, /Required for 99 % reads: be fresh/);
+    assert.match(svg, /font-weight="bold"[^>]*>one-round r=2 w=2</);
   });
 
   it('leaves each size its own number of failures, until one is chosen', async () => {
@@ -155,12 +220,12 @@ describe('the benchmark page in a browser', () => {
     assert.match(await result(), /^one-round r=1 w=2 is the best[^]*down 0\.1 % .* 99\.9997 %/);
     for (const invalid of ['', '-1', '101']) {
       await probability.fill(invalid);
-      assert.equal(await page.locator('.choice').innerText(), 'Enter a percentage from 0 to 100.');
+      assert.equal(await page.getByRole('alert').innerText(), 'Enter a percentage from 0 to 100.');
     }
     for (const extreme of ['0', '100']) {
       await probability.fill(extreme);
       await probability.press('Enter');
-      assert.doesNotMatch(await page.locator('.choice').innerHTML(), /NaN|Infinity/);
+      assert.doesNotMatch(await page.locator('main').innerHTML(), /NaN|Infinity/);
     }
     assert.deepEqual(consoleMessages, []);
   });
