@@ -113,15 +113,16 @@ export function withGuarantee({ guarantee: _, ...setup }: Setup, guarantee: stri
   return guarantee === '' ? setup : { ...setup, guarantee };
 }
 
-/** Also sets what the bug needs, and checks only the claim, so that a violation is the bug's. The empty name removes the bug. */
+/** Also sets what the bug needs, and checks only the claim, so that a violation is the bug's. The empty name undoes both. */
 export function withBug({ bug: previous, ...given }: Setup, name: string): Setup {
   const [old, bug] = [previous, name].map((wanted) =>
     protocolBugs(modelIn(given)).find((one) => one.name === wanted),
   );
   const wasNeeded = (pair: string): boolean => optionName(pair) in (old?.options ?? {});
-  const restored = defaultSetup(given.model).set.filter(wasNeeded);
+  const initial = defaultSetup(given.model);
+  const restored = initial.set.filter(wasNeeded);
   const setup = { ...given, set: [...given.set.filter((pair) => !wasNeeded(pair)), ...restored] };
-  if (bug === undefined) return setup;
+  if (bug === undefined) return checkable(withGuarantee(setup, setup.guarantee ?? initial.guarantee ?? ''));
   const sized = withNodes(withGuarantee(setup, ''), bug.nodes ?? setup.nodes);
   return withOptions({ ...sized, bug: name }, bug.options ?? {});
 }

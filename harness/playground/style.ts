@@ -117,6 +117,7 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .verdict .lead{font-size:1rem}
 .verdict .note{margin:.25rem 0 0}
 .advice{font-size:.88rem;margin:.3rem 0 0}
+.verdict details{margin:.2rem 0 0;font-size:.88rem}
 .advice>div{display:block}
 .advice dt{float:left;margin-right:.5em}
 .history{flex:1;display:flex;flex-direction:column;min-height:12rem}

@@ -6,14 +6,16 @@
 /** The empty value removes a field. */
 export type Fields = Readonly<Record<string, string>>;
 
+type Part = 'search' | 'hash';
+
 export class Address {
   private readonly show: (fields: URLSearchParams) => void;
-  private readonly part: 'search' | 'hash';
+  private readonly part: Part;
   /** That part of the address, as the page last showed it. */
   private shown: string | undefined;
 
   /** `show` must set everything that the fields decide, also for those that are absent. */
-  constructor(show: (fields: URLSearchParams) => void, part: 'search' | 'hash' = 'search') {
+  constructor(show: (fields: URLSearchParams) => void, part: Part = 'search') {
     this.show = show;
     this.part = part;
     addEventListener('popstate', () => this.follow());
@@ -28,28 +30,30 @@ export class Address {
 
   /** Goes to another state. With `isStep`, Back returns to this one. */
   change(changed: Fields, isStep: boolean): void {
-    this.show(this.fieldsWith(changed));
+    this.show(fieldsWith(changed, this.part));
     this.record(changed, isStep);
   }
 
   /** The same, for a state that the page already shows. */
   record(changed: Fields, isStep: boolean): void {
-    const link = this.linkWith(changed);
+    const link = linkWith(changed, this.part);
     if (link !== location.href) history[isStep ? 'pushState' : 'replaceState'](null, '', link);
     this.shown = location[this.part];
   }
+}
 
-  linkWith(changed: Fields): string {
-    const url = new URL(location.href);
-    url[this.part] = this.fieldsWith(changed).toString();
-    return url.href;
-  }
+/** The page's address, with some fields changed. */
+export function linkWith(changed: Fields, part: Part): string {
+  const url = new URL(location.href);
+  url[part] = fieldsWith(changed, part).toString();
+  return url.href;
+}
 
-  private fieldsWith(changed: Fields): URLSearchParams {
-    const fields = new URLSearchParams(location[this.part].slice(1));
-    for (const [name, value] of Object.entries(changed))
-      if (value === '') fields.delete(name);
-      else fields.set(name, value);
-    return fields;
-  }
+function fieldsWith(changed: Fields, part: Part): URLSearchParams {
+  const fields = new URLSearchParams(location[part].slice(1));
+  for (const [name, value] of Object.entries(changed))
+    if (value === '') fields.delete(name);
+    else fields.set(name, value);
+  fields.sort();
+  return fields;
 }

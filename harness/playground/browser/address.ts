@@ -1,9 +1,10 @@
 /**
- * The page's address: `#lesson=NAME`, optionally with `&fixed`, or `#session=…`; and `lang=es`. It follows the page, so that a
- * reload keeps the session, and the browser's Back button returns to the previous one.
+ * The playground's state in its address: `#session=…`, or `#lesson=NAME` with `fixed` and `step`; the moment `at`, in
+ * microseconds; and `lang`.
  */
+import { Address, linkWith, type Fields } from '../../../reports/browser/address.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { isLanguage } from '../../contract/language.ts';
+import { isLanguage, type Language } from '../../contract/language.ts';
 import { errorIn } from '../../contract/messages/index.ts';
 import { namesOf } from '../../text/choice.ts';
 import { lessons } from '../lessons/index.ts';
@@ -11,65 +12,94 @@ import { decodeSession, encodeSession } from '../link.ts';
 import { defaultSetup } from '../setupChoices.ts';
 import type { Player } from './player.ts';
 
-export class Address {
+/** Safari allows 100 changes of the address in ten seconds, which the slider would exceed. */
+const restMs = 110;
+
+export class PlayerAddress {
   private readonly player: Player;
+  private readonly address = new Address((fields) => void this.show(fields), 'hash');
+  /** For an address that names none. */
+  private readonly language: Language;
   /** What the address describes; null while the page is following it. */
   private shown: readonly unknown[] | null = null;
-  /** Encoding is asynchronous, and the entries must stay in order. */
-  private written: Promise<void> = Promise.resolve();
+  private isWriting = false;
 
   constructor(player: Player) {
     this.player = player;
+    this.language = player.language;
   }
 
-  /** Makes the page show what the address says. */
-  async follow(): Promise<void> {
+  follow(): void {
+    this.address.follow();
+  }
+
+  /** Makes the address say what the page shows. A new lesson or session gets its own entry in the browser's history. */
+  async update(): Promise<void> {
+    const { shown, player } = this;
+    const state = stateOf(player);
+    if (shown === null || this.isWriting || state.every((part, at) => part === shown[at])) return;
+    this.isWriting = true;
+    const fields = await fieldsOf(player);
+    // Back may have been pressed meanwhile.
+    if (this.shown === shown) {
+      this.shown = state;
+      this.address.record(fields, state[0] !== shown[0]);
+    }
+    setTimeout(() => {
+      this.isWriting = false;
+      void this.update();
+    }, restMs);
+  }
+
+  private async show(fields: URLSearchParams): Promise<void> {
     const { player } = this;
+    const language = fields.get('lang') ?? '';
     this.shown = null;
+    player.language = isLanguage(language) ? language : this.language;
     try {
-      await open(player, new URLSearchParams(location.hash.slice(1)));
+      await open(player, fields);
     } catch (error) {
       player.set({
         isPlaying: false,
         notice: { text: `${player.words.badLink}: ${errorIn(error, player.language)}` },
       });
     }
-    this.shown = this.state;
-  }
-
-  /** Makes the address say what the page shows. A new lesson or session gets its own entry in the browser's history. */
-  update(): void {
-    const { shown, state } = this;
-    if (shown === null || state.every((part, at) => part === shown[at])) return;
-    this.shown = state;
-    const fragment = fragmentOf(this.player);
-    const method = state[0] === shown[0] ? 'replaceState' : 'pushState';
-    const write = async (): Promise<void> => history[method](null, '', await fragment);
-    this.written = this.written.then(write, write);
-  }
-
-  /** Without the time, because browsers limit how often the address may change. */
-  private get state(): readonly unknown[] {
-    const { lesson, playground, language, isPlaying } = this.player;
-    return [lesson ?? playground, playground.tape.moves, playground.run.isOver, language, isPlaying];
+    this.shown = stateOf(player);
   }
 }
 
-async function open(player: Player, params: URLSearchParams): Promise<void> {
-  const [language, session, name] = [params.get('lang'), params.get('session'), params.get('lesson')];
-  if (language !== null && isLanguage(language)) player.language = language;
-  if (session !== null) return player.openSession(await decodeSession(session));
+/** A link changes only if one of these does. While time is playing, it keeps the moment of the last change. */
+export function stateOf({ lesson, playground, language, isPlaying, seekingUs }: Player): readonly unknown[] {
+  const moment = isPlaying ? null : (seekingUs ?? playground.nowUs);
+  return [lesson ?? playground, playground.tape.moves, lesson?.step, moment, language];
+}
+
+async function open(player: Player, fields: URLSearchParams): Promise<void> {
+  const [session, name] = [fields.get('session'), fields.get('lesson')];
+  const [atUs, step] = ['at', 'step'].map((field) => {
+    const text = fields.get(field) ?? '';
+    return /^\d+$/.test(text) ? Number(text) : undefined;
+  });
+  if (session !== null) return player.openSession(await decodeSession(session), atUs);
   if (name === null) return player.configure(defaultSetup('raft'));
   const lesson = lessons.find((one) => one.name === name);
   if (lesson === undefined) throw new UsageError(`${player.words.lessonsAre} ${namesOf(lessons)}`);
-  player.openLesson(lesson, params.has('fixed'));
+  player.openLesson(lesson, fields.has('fixed'));
+  if (step !== undefined) player.goToStep(Math.max(0, step - 1), atUs);
 }
 
-async function fragmentOf({ lesson, playground, language }: Player): Promise<string> {
-  if (lesson === null) return `#session=${await encodeSession(playground.tape)}&lang=${language}`;
-  return `#lesson=${lesson.lesson.name}${lesson.isFixed ? '&fixed' : ''}&lang=${language}`;
+async function fieldsOf({ lesson, playground, language, isPlaying, seekingUs }: Player): Promise<Fields> {
+  const fields = {
+    lesson: lesson?.lesson.name ?? '',
+    fixed: lesson?.isFixed ? '1' : '',
+    step: lesson ? String(lesson.step + 1) : '',
+    // A lesson's step that is being played starts again.
+    at: lesson && isPlaying ? '' : String(seekingUs ?? playground.nowUs),
+    lang: language,
+  };
+  return { ...fields, session: lesson ? '' : await encodeSession(playground.tape) };
 }
 
-export async function linkTo({ playground }: Player): Promise<string> {
-  return new URL(`#session=${await encodeSession(playground.session)}`, location.href).href;
+export async function linkTo(player: Player): Promise<string> {
+  return linkWith(await fieldsOf(player), 'hash');
 }

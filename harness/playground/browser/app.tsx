@@ -4,6 +4,7 @@ import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { PageLanguage } from '../../../reports/page/language.ts';
 import { violationOf } from '../verdict.ts';
 import { Actions } from './actions.tsx';
+import { stateOf } from './address.ts';
 import { HistoryPanel } from './historyPanel.tsx';
 import { operationRows } from './historyRows.ts';
 import { LessonPanel } from './lessonPanel.tsx';
@@ -50,7 +51,7 @@ function Panels({ player }: PlayerProps): JSX.Element {
     () => operationRows(history, violation, language),
     [language, history, history.length, violation],
   );
-  const top = useMemo(() => <TopBar player={player} />, [words, lesson, notice]);
+  const top = useMemo(() => <TopBar player={player} />, [notice, ...stateOf(player)]);
   const setup = useMemo(() => <SetupPanel player={player} />, [words, lesson, playground, notice]);
   const outcome = useMemo(
     () => (

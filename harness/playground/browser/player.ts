@@ -35,8 +35,10 @@ export interface OpenLesson extends RecordedLesson {
 
 export interface Notice {
   readonly text: string;
-  /** A link or a command to copy. */
+  /** A command to copy. */
   readonly copy?: string;
+  /** It offers the link to whatever the page shows. */
+  readonly hasLink?: boolean;
 }
 
 export class Player {
@@ -65,6 +67,8 @@ export class Player {
 
   set(change: Partial<Player>): void {
     Object.assign(this, change);
+    // No link can keep up with time that is playing.
+    if (this.isPlaying && this.notice?.hasLink) this.notice = null;
     this.onChange();
   }
 
@@ -79,10 +83,10 @@ export class Player {
     }
   }
 
-  /** Shows the moment at which the session was shared. Throws UsageError. */
-  openSession(session: Session): void {
+  /** Throws UsageError. */
+  openSession(session: Session, atUs = session.endUs): void {
     this.load(session);
-    this.seek(session.endUs);
+    this.seek(Math.min(atUs, session.endUs));
   }
 
   openLesson(lesson: Lesson, isFixed: boolean): void {
@@ -92,12 +96,17 @@ export class Player {
     this.goToStep(0);
   }
 
-  goToStep(step: number): void {
+  /** Plays the step, or pauses at a moment of it. */
+  goToStep(step: number, atUs?: number): void {
     const { lesson, playground, isCalm } = this;
     if (lesson === null) return;
-    lesson.step = step;
-    playground.seek(isCalm ? this.stopUs : (lesson.steps[step - 1]?.endUs ?? 0));
-    this.set({ isPlaying: playground.nowUs < this.stopUs, message: null, seekingUs: null });
+    lesson.step = Math.min(step, lesson.steps.length);
+    playground.seek(atUs ?? (isCalm ? this.stopUs : (lesson.steps[lesson.step - 1]?.endUs ?? 0)));
+    this.set({
+      isPlaying: atUs === undefined && playground.nowUs < this.stopUs,
+      message: null,
+      seekingUs: null,
+    });
   }
 
   /** Leaves the lesson, without the rest of its script. */

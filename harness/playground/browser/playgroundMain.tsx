@@ -1,7 +1,7 @@
 /** The playground's entry point in the browser. It asks for frames only while time is moving. */
 import { render } from 'preact';
 import { isLanguage } from '../../contract/language.ts';
-import { Address } from './address.ts';
+import { PlayerAddress } from './address.ts';
 import { App } from './app.tsx';
 import { keepingFocus, releaseFocusAfterPointer } from './focus.ts';
 import { Player } from './player.ts';
@@ -12,12 +12,11 @@ const frameMaxMs = 50;
 
 const root = document.getElementById('playground') ?? document.body;
 const player = new Player(() => draw());
-const address = new Address(player);
 let isFramePending = false;
 
 function draw(lastFrameMs?: number): void {
   keepingFocus(() => render(<App player={player} />, root));
-  address.update();
+  void address.update();
   if (isFramePending || !(player.isPlaying || player.seekingUs !== null)) return;
   isFramePending = true;
   requestAnimationFrame((nowMs) => {
@@ -31,12 +30,12 @@ const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 player.isCalm = reducedMotion.matches;
 const preferred = root.dataset['language'] || navigator.language.slice(0, 2);
 player.language = isLanguage(preferred) ? preferred : 'en';
+const address = new PlayerAddress(player);
 
 reducedMotion.addEventListener('change', ({ matches }) => player.set({ isCalm: matches }));
 addEventListener('keydown', (event) => handleKey(player, event));
-addEventListener('hashchange', () => void address.follow());
 addEventListener('error', ({ message }) =>
   player.set({ isPlaying: false, seekingUs: null, notice: { text: `${player.words.failed}: ${message}` } }),
 );
 releaseFocusAfterPointer();
-void address.follow();
+address.follow();

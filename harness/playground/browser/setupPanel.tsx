@@ -130,7 +130,10 @@ function NumberField({ label, value, onChange }: Omit<SelectProps<number>, 'valu
       <input
         type="number"
         value={value}
-        onChange={({ currentTarget }) => onChange(currentTarget.valueAsNumber)}
+        onChange={({ currentTarget }) => {
+          if (currentTarget.value === '') currentTarget.valueAsNumber = value;
+          else onChange(currentTarget.valueAsNumber);
+        }}
       />
     </label>
   );

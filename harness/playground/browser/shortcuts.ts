@@ -13,15 +13,18 @@ export function handleKey(player: Player, event: KeyboardEvent): void {
 }
 
 function actionOf(player: Player, pressed: string): (() => void) | undefined {
-  const { node, key, playground } = player;
+  const { node, key, playground, lesson } = player;
   const chosen = playground.run.roster.all.find((id) => id === `n${pressed}`);
   if (chosen !== undefined) return () => player.set({ node: chosen, message: null });
   return {
     ' ': () => player.togglePlay(),
     arrowright: () => player.step(),
     arrowleft: () => player.rewind(),
-    r: () => player.act({ kind: 'read', node, key }),
-    w: () => player.act({ kind: 'write', node, key }),
+    // A lesson has no buttons for these either, since a request would end it.
+    ...(lesson === null && {
+      r: () => player.act({ kind: 'read', node, key }),
+      w: () => player.act({ kind: 'write', node, key }),
+    }),
     escape: () => player.set({ message: null, notice: null }),
   }[pressed];
 }

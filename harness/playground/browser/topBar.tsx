@@ -1,12 +1,13 @@
 /** The title, the choice of lesson and language, sharing and saving, and the current notice. */
 import type { JSX } from 'preact';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { visible } from '../../../reports/data/text.ts';
 import type { Language } from '../../contract/language.ts';
 import { lessons } from '../lessons/index.ts';
 import { scenarioFileOf } from '../scenarioFile.ts';
-import { linkTo } from './address.ts';
+import { linkTo, stateOf } from './address.ts';
 import { Button, Select } from './controls.tsx';
-import type { Player, PlayerProps } from './player.ts';
+import type { Notice, Player, PlayerProps } from './player.ts';
 
 const languageNames: Readonly<Record<Language, string>> = { en: 'English', es: 'Español' };
 
@@ -29,7 +30,7 @@ export function TopBar({ player }: PlayerProps): JSX.Element {
         onChange={open}
       />
       <span class="export line">
-        <Button onClick={() => void share(player)}>{words.share}</Button>
+        <Button onClick={() => share(player)}>{words.share}</Button>
         <Button onClick={() => save(player)}>{words.save}</Button>
       </span>
       <Select<Language>
@@ -40,33 +41,49 @@ export function TopBar({ player }: PlayerProps): JSX.Element {
         nameOf={(one) => languageNames[one]}
         onChange={(chosen) => player.set({ language: chosen })}
       />
-      {notice && (
-        <p class="notice warning line" role="alert">
-          <span>{visible(notice.text, 400)}</span>
-          {notice.copy !== undefined && (
-            <>
-              <input
-                readOnly
-                aria-label={notice.text}
-                value={notice.copy}
-                onFocus={({ currentTarget }) => currentTarget.select()}
-              />
-              {isSecureContext && (
-                <Button onClick={() => copy(player, notice.copy ?? '')}>{words.copy}</Button>
-              )}
-            </>
-          )}
-          <Button onClick={() => player.set({ notice: null })}>{words.close}</Button>
-        </p>
-      )}
+      {notice && <NoticeBar player={player} notice={notice} />}
     </div>
   );
 }
 
-async function share(player: Player): Promise<void> {
-  player.set({ isPlaying: false });
+function NoticeBar({ player, notice }: PlayerProps & { readonly notice: Notice }): JSX.Element {
+  const { words } = player;
+  const link = useLink(player);
+  const copied = notice.hasLink ? link : notice.copy;
+  const bar = useRef<HTMLParagraphElement>(null);
+  useEffect(() => void bar.current?.scrollIntoView({ block: 'nearest' }), [notice]);
+  return (
+    <p class="notice warning line" role="alert" ref={bar}>
+      <span>{visible(notice.text, 400)}</span>
+      {copied !== undefined && (
+        <>
+          <input
+            readOnly
+            aria-label={notice.text}
+            value={copied}
+            onFocus={({ currentTarget }) => currentTarget.select()}
+          />
+          {isSecureContext && <Button onClick={() => copy(player, notice, copied)}>{words.copy}</Button>}
+        </>
+      )}
+      <Button onClick={() => player.set({ notice: null })}>{words.close}</Button>
+    </p>
+  );
+}
+
+/** The link to what the page shows. It is empty while it is being encoded, and never an earlier one. */
+function useLink(player: Player): string {
+  const [, redraw] = useState<object>();
+  return useMemo(() => {
+    const link = { text: '' };
+    void linkTo(player).then((text) => redraw(Object.assign(link, { text })));
+    return link;
+  }, stateOf(player)).text;
+}
+
+function share(player: Player): void {
   const text = location.protocol === 'file:' ? player.words.sharedFile : player.words.shared;
-  player.set({ notice: { text, copy: await linkTo(player) } });
+  player.set({ isPlaying: false, notice: { text, hasLink: true } });
 }
 
 function save(player: Player): void {
@@ -85,7 +102,7 @@ function save(player: Player): void {
   });
 }
 
-function copy(player: Player, text: string): void {
-  const say = (outcome: string) => (): void => player.set({ notice: { text: outcome, copy: text } });
+function copy(player: Player, notice: Notice, text: string): void {
+  const say = (outcome: string) => (): void => player.set({ notice: { ...notice, text: outcome } });
   navigator.clipboard.writeText(text).then(say(player.words.copied), say(player.words.notCopied));
 }

@@ -34,6 +34,8 @@ export function VerdictPanel({
   const sentences = languages[player.language] ?? en;
   const explanation = violation?.explain(sentences);
   const { headline, what } = explanation ?? summaryOf(player, sentences);
+  const advice = explanation ? adviceIn(explanation) : [];
+  const messages = advice.find(({ kind }) => kind === 'messages');
   const isDecided = isFinal || valid === false;
   const notes = [
     valid !== false && judged.length > 0 && `${words.checking}: ${judged.join(', ')}.`,
@@ -54,7 +56,14 @@ export function VerdictPanel({
         <h2>{capitalised(visible(headline, 200))}</h2>
       </div>
       {what !== '' && <p class="lead">{visible(what, 700)}</p>}
-      {explanation && <Advice parts={adviceIn(explanation)} />}
+      <Advice parts={advice.filter((part) => part !== messages)} />
+      {/* Their bodies are long enough to push the cluster off the screen. */}
+      {messages && (
+        <details>
+          <summary>{messages.label}</summary>
+          <Advice parts={[{ ...messages, label: '' }]} />
+        </details>
+      )}
       <p class="note">{notes.filter(Boolean).join(' ')}</p>
       {playground.isFull && <p class="warning">{words.full}</p>}
     </header>
@@ -81,7 +90,7 @@ function summaryOf(
   if (isFinal) {
     return valid === true
       ? { headline: passHeadline(results, language), what: '' }
-      : { headline: headline.unknown(), what: why };
+      : { headline: headline.unknown(), what: gaps[0]?.code === 'no-success' ? words.tooFewServed : why };
   }
   if (playground.run.director.isFinishing) return { headline: words.finishing, what: '' };
   if (operations.ok === 0) return { headline: words.nothingYet, what: '' };

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deflateSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
+import { nodeId } from '../../../harness/base/ids.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { operationRows } from '../../../harness/playground/browser/historyRows.ts';
 import { lessons } from '../../../harness/playground/lessons/index.ts';
@@ -14,7 +15,10 @@ import { defaultSetup } from '../../../harness/playground/setupChoices.ts';
 import { models } from '../../../nodes/index.ts';
 import { runCommand } from '../../command.ts';
 import { pageOpener } from '../../reports/chromium.ts';
-import { itLong, itLongUnless } from '../../depth.ts';
+import { assertAddressHoldsState, clickAny, type Visit } from '../../reports/randomVisit.ts';
+import { itDeeper, itLong, itLongUnless } from '../../depth.ts';
+
+const isSharingAddress = `document.querySelector('.notice input')?.value === location.href`;
 
 describe('the playground in a browser', function () {
   this.timeout(180_000);
@@ -31,9 +35,9 @@ describe('the playground in a browser', function () {
   afterEach(() => assert.deepEqual(consoleMessages, []));
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  async function open(link = '', { width = 1400, isCalm = true } = {}) {
+  async function open(link = '', { width = 1400, height = 1200, isCalm = true } = {}) {
     await page.emulateMedia({ reducedMotion: isCalm ? 'reduce' : 'no-preference' });
-    ({ consoleMessages } = await openPage(html, { link, width }));
+    ({ consoleMessages } = await openPage(html, { link, width, height }));
     await page.waitForSelector('#playground:not(:has(.seeking)) .cluster');
   }
 
@@ -130,7 +134,8 @@ describe('the playground in a browser', function () {
     await click('Start load', 'n4', 'Kill');
     await page.locator('.events .ok').nth(2).waitFor();
     await click('n1', 'Share');
-    const link = new URL(await page.locator('.notice input').inputValue()).hash;
+    await page.waitForFunction(isSharingAddress);
+    const link = await page.evaluate<string>('location.hash');
     const moment = async () => [await textsOf('.outcome, .states, .transport time, .packet')];
     const shared = await moment();
     await open(link);
@@ -202,17 +207,79 @@ describe('the playground in a browser', function () {
     assert.deepEqual(await textsOf('.events .bar > span'), ['x: write 1']);
   });
 
-  it('keeps a session through a reload, and returns to it with Back', async () => {
+  for (const [kind, link, buttons] of [
+    ['session', '', '.actions > .line:first-child > button, .states button'],
+    ['lesson', '#lesson=read-repair', '.lesson .primary'],
+  ] as const)
+    itDeeper(`shows the moment and language in its address, and shares them: a ${kind}`, async (isDeep) => {
+      await open(link);
+      await page.keyboard.press('ArrowRight');
+      const visit: Visit = {
+        act: (prng) =>
+          prng.pick([
+            () => clickAny(page, `:is(${buttons}):not([aria-disabled=true])`, prng),
+            () => page.keyboard.press('ArrowRight'),
+            () => page.keyboard.press(prng.pick(['ArrowLeft', 'w'])),
+            () => page.selectOption('select.language', prng.pick(['en', 'es'])),
+          ])(),
+        async shown() {
+          await page.waitForSelector('#playground:not(:has(.seeking)) .cluster');
+          // A bar that is already open has to follow the page.
+          if ((await count('.notice')) === 0) await page.click('.export button');
+          await page.waitForFunction(isSharingAddress);
+          return textsOf('h1, .lesson, .outcome, .states, .transport time, .packet');
+        },
+      };
+      await assertAddressHoldsState(page, visit, { seed: 2, rounds: isDeep ? 20 : 1 });
+    });
+
+  it('returns from a lesson to the session with Back, and does not leave a lesson for a key', async () => {
     await open();
     await click('Kill');
-    await page.waitForURL(/#session=/);
-    await page.reload();
-    await page.waitForSelector('.disc.down');
+    await page.waitForURL(/session=/);
     await choose('Lesson', 'election');
-    await page.waitForURL(/#lesson=election/);
-    assert.equal(await count('.disc.down'), 0);
+    await page.waitForURL(/lesson=election/);
+    await page.locator('.cluster').press('r');
+    assert.deepEqual([await count('.disc.down'), await count('.lesson')], [0, 1]);
     await page.goBack();
     await page.waitForSelector('.disc.down');
+  });
+
+  it('keeps the cluster on a small screen at a violation', async () => {
+    await open('#lesson=stale-read&step=99', { width: 1366, height: 768 });
+    const box = await page.locator('.cluster').boundingBox();
+    assert.equal(await count('.verdict.invalid'), 1);
+    assert.ok(box && box.y + box.height < 768, JSON.stringify(box));
+  });
+
+  it('restores an emptied field, and reports a refused value in view', async () => {
+    await open('', { width: 400, height: 500 });
+    await click('More…');
+    const field = page.locator('.more input').last();
+    const [before, enter] = [
+      await field.inputValue(),
+      (text: string) => field.fill(text).then(() => field.blur()),
+    ];
+    await enter('');
+    assert.deepEqual([await field.inputValue(), await count('.notice')], [before, 0]);
+    await enter('-1');
+    await page.waitForFunction(`document.querySelector('.notice')?.getBoundingClientRect().top >= 0`);
+  });
+
+  it('advises only what the page offers if too few requests succeeded', async () => {
+    const reads = [1, 2, 3, 4, 5].map(
+      (at) => ({ atUs: 1e6 + at * 1e4, kind: 'read', node: nodeId(2), key: 'x' }) as const,
+    );
+    const moves = [
+      { atUs: 1e6, kind: 'kill', node: nodeId(2) },
+      ...reads,
+      { atUs: 2e6, kind: 'finish' },
+    ] as const;
+    await open(`#session=${await encodeSession({ setup: defaultSetup('raft'), moves, endUs: 2e7 })}`);
+    assert.match(
+      await textOf('.verdict.undecided .lead'),
+      /^Too few reads or writes succeeded before the final reads/,
+    );
   });
 
   it('plays on Space, instead of repeating the last click', async () => {

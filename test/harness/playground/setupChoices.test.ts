@@ -36,6 +36,12 @@ describe('the choices of the playground', () => {
     assert.deepEqual([planted.set, withBug(planted, '').set], [['proxy=on'], []]);
   });
 
+  it('check linearizability again once a bug is removed', () => {
+    const setup = defaultSetup('quorum');
+    const planted = withBug(setup, choicesFor(setup).bugs[0]!.name);
+    assert.deepEqual([planted.guarantee, withBug(planted, '').guarantee], [undefined, 'linearizable']);
+  });
+
   it('keep a quorum only while it fits', () => {
     const setup = withOptions(withNodes(defaultSetup('quorum'), 5), { r: 1, w: 5 });
     assert.deepEqual(withNodes(setup, 3).set, ['r=1']);
