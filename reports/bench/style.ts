@@ -87,7 +87,7 @@ ${choices}{display:block}
 ${tableStyle}
 .figures td{white-space:nowrap}
 .figures tbody th{overflow-wrap:normal}
-#failures thead th{white-space:normal;vertical-align:bottom}
+#failures thead th{white-space:normal;overflow-wrap:normal;vertical-align:bottom}
 td.text small{display:block}
 .figures td.text{white-space:normal;min-width:11rem}
 .bars-table td{min-width:3.6rem}

@@ -11,10 +11,15 @@ import { pageWords } from './words/page.ts';
 export function SubjectName({ subject }: { readonly subject: SubjectView }): JSX.Element {
   return (
     <>
-      <span class={subject.isBroken ? 'subject broken' : 'subject'}>{subject.name}</span>{' '}
+      <span class={subject.isBroken ? 'subject broken' : 'subject'}>{breakable(subject.name)}</span>{' '}
       <Badges subject={subject} />
     </>
   );
+}
+
+/** A long option may wrap after its equals sign. */
+function breakable(name: string): readonly (string | JSX.Element)[] {
+  return name.split(/(?<=\w{12}=)/).flatMap((part, at) => (at === 0 ? [part] : [<wbr key={at} />, part]));
 }
 
 export function Badges({ subject }: { readonly subject: SubjectView }): JSX.Element {

@@ -133,7 +133,7 @@ describe('the benchmark page in a browser', () => {
   it('leaves each size its own number of failures, until one is chosen', async () => {
     const { page } = await open(renderBench(withTolerances(quorumBench(1, [3, 5])), {}));
     const required = async (): Promise<unknown> =>
-      (await page.locator('#answers').innerText()).match(/(?<=and survive )\d/g);
+      (await page.locator('.answer').allInnerTexts()).join().match(/(?<=and survive )\d/g);
     await page.locator('label[for=readPercent-95]').click();
     assert.deepEqual(await required(), ['1', '2']);
     await page.locator('label[for=failures-1]').click();

@@ -37,7 +37,8 @@ describe('the report of a benchmark', () => {
   it('starts with one recommendation, its four metrics and its plot', () => {
     const results = bothGrids();
     const text = textOf(renderBench(results, environment));
-    const top = text.slice(0, 1500);
+    // The controls are folded.
+    const top = text.replace(/Change the requirements.*?for failovers\./, '').slice(0, 1500);
     assert.ok(top.includes(results.answers[0]!.sentence), top);
     assert.match(
       top,
