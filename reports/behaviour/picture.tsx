@@ -8,7 +8,7 @@ import { faultName } from '../data/faultNames.ts';
 import { atSeconds, count, decimal, duration } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { Turn } from '../data/turns.ts';
-import type { HistoryView } from '../data/view.ts';
+import { isShortRun, type HistoryView } from '../data/view.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import type { Behaviour } from './behaviour.ts';
 import type { Drift } from './drift.ts';
@@ -37,6 +37,7 @@ export function Picture({ view, behaviour, violationNs }: PictureProps): JSX.Ele
   const { turns = [], language = 'en' } = view;
   const { lanes, others, service, drift, endNs } = behaviour;
   const { convergedAtMs } = view.results.figures ?? {};
+  const hasTimeline = !isShortRun(view);
   const markNs = violationNs ?? (convergedAtMs === undefined ? undefined : convergedAtMs * 1e6);
   return (
     <figure id="picture" aria-label={words.picture}>
@@ -50,12 +51,13 @@ export function Picture({ view, behaviour, violationNs }: PictureProps): JSX.Ele
                 span={{ fromNs: startNs, toNs }}
                 {...{ endNs, kind: 'turn', title: story }}
                 labels={[`${at + 1}`]}
+                isLink={hasTimeline}
               />
             ))}
           </Track>
         )}
         {lanes.map((lane) => (
-          <NodeTrack key={lane.node} lane={lane} drift={drift} endNs={endNs} />
+          <NodeTrack key={lane.node} lane={lane} drift={drift} endNs={endNs} hasTimeline={hasTimeline} />
         ))}
         {others.length > 0 && (
           <Track name={words.otherFaults} kind="thin">
@@ -109,7 +111,12 @@ function NodeTrack({
   lane,
   drift,
   endNs,
-}: Timed & { readonly lane: Lane; readonly drift: Drift | undefined }): JSX.Element {
+  hasTimeline,
+}: Timed & {
+  readonly hasTimeline: boolean;
+  readonly lane: Lane;
+  readonly drift: Drift | undefined;
+}): JSX.Element {
   const language = useLanguage();
   const words = behaviourWords[language];
   const bars = (spans: readonly Span[], kind: string, title: string): JSX.Element[] =>
@@ -129,6 +136,7 @@ function NodeTrack({
             span={period}
             {...{ endNs, title, labels }}
             kind={role}
+            isLink={hasTimeline && role === 'leader'}
             room={roomIn(period, lane)}
           />
         );

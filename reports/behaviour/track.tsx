@@ -4,6 +4,7 @@ import type { Span } from '../../harness/faults/intervals.ts';
 import { atSeconds } from '../data/format.ts';
 import { useLanguage } from '../page/language.ts';
 import { round } from '../plots/round.ts';
+import { linkToSpan } from '../plots/spanLink.ts';
 import { behaviourWords } from './words.ts';
 
 /** The least width of a track in pixels, on wide and on narrow screens. A label is shown only if it fits. */
@@ -42,6 +43,8 @@ interface BarProps {
   readonly room?: Span;
   /** How much of the track's height it fills, from the bottom. */
   readonly share?: number;
+  /** It leads to its place on the timeline. */
+  readonly isLink?: boolean;
 }
 
 export function Bar({
@@ -52,12 +55,13 @@ export function Bar({
   labels = [],
   room = span,
   share = 1,
+  isLink = false,
 }: BarProps): JSX.Element {
   const { fromNs, toNs } = span;
   const language = useLanguage();
   const length = (toNs - fromNs) / endNs;
   const until = toNs > fromNs ? ` ${behaviourWords[language].to} ${atSeconds(toNs, language)}` : '';
-  return (
+  const bar = (
     <g class={kind}>
       <title>{`${title} (${atSeconds(fromNs, language)}${until})`}</title>
       <rect
@@ -79,5 +83,12 @@ export function Bar({
         );
       })}
     </g>
+  );
+  return isLink ? (
+    <a href={linkToSpan(span)} aria-label={title}>
+      {bar}
+    </a>
+  ) : (
+    bar
   );
 }

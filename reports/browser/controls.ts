@@ -9,12 +9,14 @@ import { Explorer } from './explorer.ts';
 import { reveal } from './folds.ts';
 import { say } from './words.ts';
 
+const toScale = '&time=to-scale';
+
 /** Returns a function that follows a link such as `#op=12`. */
 export function startExplorer(model: Model): (link: string) => void {
   const explorer = new Explorer(model);
   const { scene, stage } = explorer;
   const update = (): void => {
-    const link = linkTo(scene.selected?.id, scene.filter);
+    const link = linkTo(scene.selected?.id, scene.filter) + (scene.isToScale ? toScale : '');
     explorer.draw();
     if (link !== location.hash) history.replaceState(null, '', link);
   };
@@ -24,7 +26,7 @@ export function startExplorer(model: Model): (link: string) => void {
     reveal(stage);
     explorer.measure();
     const row = rowOfEvent(model, op);
-    scene.arrange(filter, scene.isToScale, row);
+    scene.arrange(filter, link.includes(toScale), row);
     scene.select(row);
     // A link with other filters was made from a view, and restores it.
     if (filterFields.every((name) => name === 'key' || filter[name] === '')) scene.revealProof();

@@ -90,6 +90,7 @@ export class Explorer {
       // The drop-down lacks the value if it was truncated, or if the link refers to a value that does not exist.
       if (field.value !== filter[name]) field.append(new Option(filter[name], filter[name], true, true));
     }
+    byId<HTMLInputElement>('to-scale').checked = this.scene.isToScale;
     const all = counted(model.rows.length, 'operation');
     byId('matching').textContent =
       rows.length === model.rows.length ? all : count(rows.length, language) + say('of', all);

@@ -1,5 +1,8 @@
 /** Steps through the sequence diagram. Each part of the pane names the first and last step for which it is shown. */
-import { allOf, byId, clamp } from './dom.ts';
+import { allOf, boundsOf, byId, clamp } from './dom.ts';
+
+/** The navigation and the names of the lanes cover this many pixels at the top of the window. */
+const headsHeight = 70;
 
 export function startSteps(story: HTMLElement): void {
   const rows = allOf('#story .message');
@@ -12,9 +15,17 @@ export function startSteps(story: HTMLElement): void {
     for (const part of parts)
       part.hidden = step < Number(part.dataset['from']) || step > Number(part.dataset['to']);
   };
+  /** The buttons stay under the pointer, unless the step would then be out of view. */
   const move = (by: number): void => {
+    const pane = byId('story-steps');
+    const before = boundsOf(pane).bottom;
+    const drift = (): number => boundsOf(pane).bottom - before;
     show(clamp(current < 0 && by < 0 ? Infinity : current + by, 0, rows.length - 1));
-    rows[current]?.scrollIntoView({ block: 'center' });
+    scrollBy(0, drift());
+    const { top, bottom } = boundsOf(rows[current]!);
+    if (top > headsHeight && bottom < Math.min(innerHeight, boundsOf(pane).top)) return;
+    rows[current]!.scrollIntoView({ block: 'center' });
+    if (before <= innerHeight + 1) scrollBy(0, Math.min(0, drift()));
   };
 
   for (const [at, row] of rows.entries()) row.onclick = () => show(at);

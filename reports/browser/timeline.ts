@@ -1,7 +1,9 @@
-/** Zooms the plots of the Timeline section together, by dragging or with the keyboard. */
+/** Zooms the plots of the Timeline section together. The address holds the span, in seconds: `?from=1.5&to=4`. */
 import type { Model } from '../explorer/model.ts';
 import { bandLabelFits } from '../plots/bandLabel.ts';
+import { Address } from './address.ts';
 import { allOf, byId, clamp, html, secondTicks, svg } from './dom.ts';
+import { reveal } from './folds.ts';
 import { Scatter } from './scatter.ts';
 
 /** Minimum drag distance, in pixels. Anything shorter is a click. */
@@ -9,24 +11,54 @@ const dragMin = 4;
 /** The least distance between the ticks of the time axis. */
 const tickPitch = 50;
 
+/** Where each key moves the edges of the view, which are at 0 and 1. */
+const edgesByKey: Readonly<Record<string, readonly [left: number, right: number]>> = {
+  '+': [0.25, 0.75],
+  '-': [-0.5, 1.5],
+  ArrowLeft: [-0.5, 0.5],
+  ArrowRight: [0.5, 1.5],
+  Escape: [0, Infinity],
+};
+
+function spanIn(fields: URLSearchParams): readonly [fromNs: number, toNs: number] {
+  return [1e9 * (Number(fields.get('from')) || 0), 1e9 * (Number(fields.get('to')) || Infinity)];
+}
+
 /** `open` follows a link into the explorer. */
 export function startTimeline(model: Model, open: (link: string) => void): void {
   const stack = byId('stack');
   const scatter = new Scatter(model);
   const { plot } = scatter;
   const brush = stack.appendChild(html('div', { class: 'brush', hidden: '' }));
-  const show = (fromNs: number, toNs: number): void => {
-    scatter.spanNs = clamp(toNs - fromNs, Math.max(1e6, plot.endNs / 1e5), plot.endNs);
-    scatter.fromNs = clamp(fromNs, 0, plot.endNs - scatter.spanNs);
+  const draw = (): void => {
     scatter.width = stack.clientWidth || scatter.width;
     stretchPlots(scatter);
     scatter.draw();
   };
-  const showAll = (): void => show(0, plot.endNs);
+  /** The nearest span that the run has. */
+  const within = (fromNs: number, toNs: number): readonly [fromNs: number, spanNs: number] => {
+    const spanNs = clamp(toNs - fromNs, Math.max(1e6, plot.endNs / 1e5), plot.endNs);
+    return [clamp(fromNs, 0, plot.endNs - spanNs), spanNs];
+  };
+  const address = new Address((fields) => {
+    [scatter.fromNs, scatter.spanNs] = within(...spanIn(fields));
+    draw();
+  });
+  const show = (leftNs: number, rightNs: number, isStep: boolean): void => {
+    const [fromNs, spanNs] = within(leftNs, rightNs);
+    const text = (ns: number): string => (spanNs === plot.endNs ? '' : String(Math.round(ns / 1e3) / 1e6));
+    address.change({ from: text(fromNs), to: text(fromNs + spanNs) }, isStep);
+  };
+  const press = (key: string): boolean => {
+    const [left, right] = edgesByKey[key] ?? [];
+    if (left === undefined || right === undefined) return false;
+    show(scatter.fromNs + left * scatter.spanNs, scatter.fromNs + right * scatter.spanNs, false);
+    return true;
+  };
 
   let origin: number | undefined;
   stack.onpointerdown = (event) => {
-    if (event.button !== 0 || event.pointerType === 'touch' || (event.target as Element).closest('a')) return;
+    if (event.button !== 0 || (event.target as Element).closest('a')) return;
     origin = scatter.pointOf(event).x;
     event.preventDefault();
     stack.setPointerCapture(event.pointerId);
@@ -46,25 +78,36 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
     if (from === undefined || event.type !== 'pointerup') return;
     const row = scatter.rowAt(event);
     if (Math.abs(to - from) >= dragMin)
-      show(scatter.timeAt(Math.min(from, to)), scatter.timeAt(Math.max(from, to)));
-    else if (row) open(`#op=${row.id}`);
+      show(scatter.timeAt(Math.min(from, to)), scatter.timeAt(Math.max(from, to)), true);
+    else if (row) {
+      history.pushState(null, '', `#op=${row.id}`);
+      open(location.hash);
+    }
   };
   stack.onpointerleave = () => scatter.showTip(undefined);
-  stack.ondblclick = showAll;
-  addEventListener('keydown', ({ key }) => {
-    const { fromNs, spanNs } = scatter;
-    if (key === 'Escape') showAll();
-    if (!stack.parentElement?.contains(document.activeElement)) return;
-    if (key === '+') show(fromNs + spanNs / 4, fromNs + (3 * spanNs) / 4);
-    if (key === '-') show(fromNs - spanNs / 2, fromNs + (3 * spanNs) / 2);
+  stack.ondblclick = () => press('Escape');
+  addEventListener('keydown', (event) => {
+    const { key, ctrlKey, metaKey, altKey } = event;
+    if (key === 'Escape') press(key);
+    else if (ctrlKey || metaKey || altKey || !byId('overview').contains(document.activeElement)) return;
+    else if (press(key)) event.preventDefault();
   });
+  for (const button of allOf<HTMLButtonElement>('#zoom-note button'))
+    button.onclick = () => press(button.value);
+  for (const link of allOf<Element>('a[href^="?from="]'))
+    link.addEventListener('click', (event) => {
+      event.preventDefault();
+      const { searchParams, hash } = new URL(link.getAttribute('href')!, location.href);
+      show(...spanIn(searchParams), true);
+      history.replaceState(null, '', hash);
+      reveal(byId('overview'));
+    });
 
   byId('zoom-note').hidden = false;
-  showAll();
+  address.follow();
   new ResizeObserver(() => {
-    const { fromNs, spanNs, width } = scatter;
     // A folded panel has no width.
-    if (stack.clientWidth > 0 && stack.clientWidth !== width) show(fromNs, fromNs + spanNs);
+    if (stack.clientWidth > 0 && stack.clientWidth !== scatter.width) draw();
   }).observe(stack);
   matchMedia('(prefers-color-scheme: dark)').onchange = () => scatter.draw();
 }

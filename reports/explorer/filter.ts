@@ -8,7 +8,7 @@ export interface Filter {
   readonly outcome: string;
   /** The number of the violation whose proof is shown alone. */
   readonly violation: string;
-  /** Text to search for in the operation's label, keys, node and error. */
+  /** Text to search for in the operation's label, keys, node and error; or `op 12`, for either of its events. */
   readonly find: string;
 }
 
@@ -23,6 +23,9 @@ export function matches(row: Row, { key, process, outcome, violation, find }: Fi
     // Open operations are indeterminate, so they match `info`.
     (outcome === '' || outcome === (row.outcome === 'open' ? 'info' : row.outcome)) &&
     (find === '' ||
+      [row.id, ...(row.outcome === 'open' ? [] : [row.end])].some(
+        (event) => find.trim().toLowerCase() === `op ${event}`,
+      ) ||
       [row.label, ...row.keys, row.node, row.error].join(' ').toLowerCase().includes(find.toLowerCase()))
   );
 }

@@ -128,13 +128,19 @@ function Toolbar({ isTimed }: { readonly isTimed: boolean }): JSX.Element {
     <div class="toolbar">
       {Object.entries(words.filters).map(([name, label]) => (
         <label key={name}>
-          {label} <select id={`filter-${name}`} />
+          {label} <select id={`filter-${name}`} autocomplete="off" />
         </label>
       ))}
-      <input id="filter-find" type="search" placeholder={words.find} aria-label={words.find} />
+      <input
+        id="filter-find"
+        type="search"
+        autocomplete="off"
+        placeholder={words.find}
+        aria-label={words.find}
+      />
       <output id="matching" class="note" />
       <label hidden={!isTimed}>
-        <input id="to-scale" type="checkbox" /> {words.toScale}
+        <input id="to-scale" type="checkbox" autocomplete="off" /> {words.toScale}
       </label>
       <span>
         <button type="button" data-key="-" aria-label={words.zoomOut}>

@@ -127,7 +127,9 @@ summary{cursor:pointer;color:var(--link)}
 
 .key{display:flex;flex-wrap:wrap;gap:0 14px;color:var(--muted);font-size:.8rem}
 .key svg{vertical-align:-2px;margin-right:5px}
-.stack{position:relative;margin:0 8px 0 100px;user-select:none}
+.stack{position:relative;margin:0 8px 0 100px;user-select:none;touch-action:pan-y pinch-zoom}
+.zoom-note button{margin-right:6px}
+.leading{fill:var(--good)}
 .stack .key{margin:10px 0 3px}
 .stack .key b{color:var(--ink);font-size:.85rem}
 .stacked{width:100%}

@@ -8,8 +8,9 @@ import { KindTable } from '../behaviour/table.tsx';
 import { capitalised } from '../data/format.ts';
 import { situationFacts } from '../data/situations.ts';
 import { visible } from '../data/text.ts';
-import type { HistoryView } from '../data/view.ts';
+import { isShortRun, type HistoryView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
+import { linkToSpan } from '../plots/spanLink.ts';
 import { Fact, type FactProps } from './fact.tsx';
 
 const english = {
@@ -171,9 +172,11 @@ function Situations({ view }: { readonly view: HistoryView }): JSX.Element | nul
   return (
     <Part title={words.situations}>
       <ol class="turn-list">
-        {turns.map(({ title, story = title }, at) => (
+        {turns.map(({ title, story = title, startNs, endNs }, at) => (
           <li key={at}>
-            <b>{title}</b>
+            <b>
+              {isShortRun(view) ? title : <a href={linkToSpan({ fromNs: startNs, toNs: endNs })}>{title}</a>}
+            </b>
             {story.slice(title.length)}
           </li>
         ))}

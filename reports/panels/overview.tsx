@@ -1,4 +1,4 @@
-/** Plots the whole run on a shared time axis: faults, violations, latencies and throughput. */
+/** Plots the whole run on a shared time axis: faults, leaders, violations, latencies and throughput. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
@@ -10,6 +10,7 @@ import { FaultBands } from '../plots/faultBands.tsx';
 import { stageOf } from '../plots/frame.tsx';
 import { LatencyQuantiles } from '../plots/latencyQuantiles.tsx';
 import { LatencyScatter } from '../plots/latencyScatter.tsx';
+import { Leaders } from '../plots/leaders.tsx';
 import { Throughput } from '../plots/throughput.tsx';
 import { TimeAxis } from '../plots/timeAxis.tsx';
 import { ViolationMarks } from '../plots/violationMarks.tsx';
@@ -34,9 +35,18 @@ export function Overview({
   const kept = new Set(anomalies.slice(0, 50).flatMap(({ offending }) => offending));
   return (
     <Panel id="overview" title={words.title} gist={words.gist} isOpen={isOpen}>
+      <p class="note zoom-note" id="zoom-note" hidden>
+        {words.zoomKeys.map(([key, sign, name]) => (
+          <button key={key} type="button" value={key} aria-label={name}>
+            {sign}
+          </button>
+        ))}
+        {words.zoom}
+      </p>
       <div tabindex={0} role="group" aria-label={words.plots}>
         <div class="stack" id="stack">
           <FaultBands stage={stage} />
+          <Leaders stage={stage} />
           <ViolationMarks stage={stage} anomalies={anomalies} detailed={detailedMax} />
           <LatencyScatter stage={stage} kept={kept} />
           <LatencyQuantiles stage={stage} windows={windows} />
@@ -44,9 +54,6 @@ export function Overview({
           <TimeAxis stage={stage} />
         </div>
       </div>
-      <p class="note zoom-note" id="zoom-note" hidden>
-        {words.zoom}
-      </p>
     </Panel>
   );
 }

@@ -64,7 +64,9 @@ describe('the header of a pass', () => {
     const header = headerOf(raft);
     const turns = raft.history.filter(({ f }) => f === 'situation' || f === 'absence');
     assert.equal(
-      header.split('class="turn-list"')[1].match(/<li><b>[^<]+<\/b>[:,(\s]+\w/g)?.length,
+      header
+        .split('class="turn-list"')[1]
+        .match(/<li><b><a href="\?from=[^"]+#overview">[^<]+<\/a><\/b>[:,(\s]+\w/g)?.length,
       turns.length,
     );
     assert.equal(header.match(/<g class="turn">/g)?.length, turns.length);

@@ -51,6 +51,8 @@ describe('a page in a browser', () => {
       const [, op] = /^k\d (?:read|write|cas).*: (?:ok|refused|failed|unknown)op (\d+) · n\d/.exec(tip) ?? [];
       await page.mouse.click(...mark);
       assert.equal(await page.evaluate('location.hash'), `#op=${op}`, tip);
+      await page.goBack();
+      assert.equal(await page.evaluate('location.hash'), '#overview');
       assert.deepEqual(consoleMessages, []);
     });
 

@@ -141,6 +141,16 @@ describe('the report of a shrunk failure', () => {
     assert.deepEqual(consoleMessages, []);
   });
 
+  it('reaches the last step by clicking in one place', async () => {
+    const { page } = await opened(run);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.click('#step-on');
+    const { x, y } = (await page.locator('#step-on').boundingBox())!;
+    const steps = await page.locator('#story .message').count();
+    for (let step = 1; step < steps; step++) await page.mouse.click(x + 10, y + 10);
+    assert.match(await page.innerText('#story-steps'), new RegExp(`Step ${steps} of ${steps}`));
+  });
+
   it('fits every node on a phone, and has no plots of statistics', async () => {
     const { page } = await opened(run);
     await page.setViewportSize({ width: 390, height: 800 });
