@@ -14,6 +14,7 @@ import { playgroundPage } from '../../../harness/playground/page.ts';
 import { defaultSetup } from '../../../harness/playground/setupChoices.ts';
 import { models } from '../../../nodes/index.ts';
 import { runCommand } from '../../command.ts';
+import { eventually } from '../../eventually.ts';
 import { pageOpener } from '../../reports/chromium.ts';
 import { assertAddressHoldsState, clickAny, type Visit } from '../../reports/randomVisit.ts';
 import { itDeeper, itLong, itLongUnless } from '../../depth.ts';
@@ -47,6 +48,7 @@ describe('the playground in a browser', function () {
   const textOf = (selector: string) => page.locator(selector).innerText();
   const textsOf = (selector: string) => page.locator(selector).allTextContents();
   const count = (selector: string) => page.locator(selector).count();
+  const until = (condition: string) => eventually(condition, () => page.evaluate<boolean>(condition));
   const overflow = () => page.evaluate<number>('document.documentElement.scrollWidth - innerWidth');
 
   async function click(...names: string[]) {
@@ -134,7 +136,7 @@ describe('the playground in a browser', function () {
     await click('Start load', 'n4', 'Kill');
     await page.locator('.events .ok').nth(2).waitFor();
     await click('n1', 'Share');
-    await page.waitForFunction(isSharingAddress);
+    await until(isSharingAddress);
     const link = await page.evaluate<string>('location.hash');
     const moment = async () => [await textsOf('.outcome, .states, .transport time, .packet')];
     const shared = await moment();
@@ -226,7 +228,7 @@ describe('the playground in a browser', function () {
           await page.waitForSelector('#playground:not(:has(.seeking)) .cluster');
           // A bar that is already open has to follow the page.
           if ((await count('.notice')) === 0) await page.click('.export button');
-          await page.waitForFunction(isSharingAddress);
+          await until(isSharingAddress);
           return textsOf('h1, .lesson, .outcome, .states, .transport time, .packet');
         },
       };
@@ -263,7 +265,7 @@ describe('the playground in a browser', function () {
     await enter('');
     assert.deepEqual([await field.inputValue(), await count('.notice')], [before, 0]);
     await enter('-1');
-    await page.waitForFunction(`document.querySelector('.notice')?.getBoundingClientRect().top >= 0`);
+    await until(`document.querySelector('.notice')?.getBoundingClientRect().top >= 0`);
   });
 
   it('advises only what the page offers if too few requests succeeded', async () => {
