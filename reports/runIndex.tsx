@@ -5,7 +5,7 @@ import type { ByLanguage, Language } from '../harness/contract/language.ts';
 import type { Validity } from '../harness/contract/verdict.ts';
 import { plural } from './data/format.ts';
 import { truncated, visible } from './data/text.ts';
-import { sorting } from './grade/sorting.ts';
+import { listScript } from '../harness/build/reportScripts.ts';
 import { style } from './grade/style.ts';
 import { documentOf } from './page/document.ts';
 
@@ -135,7 +135,13 @@ export function renderRunIndex(runs: readonly RunSummary[], language: Language =
       </section>
     </main>,
   );
-  return documentOf({ title: words.title, language, body, style: style + reasonStyle, ownScript: sorting });
+  return documentOf({
+    title: words.title,
+    language,
+    body,
+    style: style + reasonStyle,
+    ownScript: listScript(),
+  });
 }
 
 function Row({ run, language }: { readonly run: RunSummary; readonly language: Language }): JSX.Element {

@@ -29,6 +29,11 @@ export function bundleBenchScript(compiler) {
   return preactNotice + bundled(compiler, 'benchMain.ts');
 }
 
+/** @param {Compiler} compiler */
+export function bundleListScript(compiler) {
+  return bundled(compiler, 'listMain.ts');
+}
+
 /**
  * Replaces reportScripts.ts with a module that returns the finished scripts.
  * @type {import('esbuild').Plugin}
@@ -39,7 +44,8 @@ export const embedReportScripts = {
     setup.onLoad({ filter: /harness.build.reportScripts\.ts$/ }, () => ({
       contents: `
         export function runScript() { return ${JSON.stringify(bundleRunScript(setup.esbuild))}; }
-        export function benchScript() { return ${JSON.stringify(bundleBenchScript(setup.esbuild))}; }`,
+        export function benchScript() { return ${JSON.stringify(bundleBenchScript(setup.esbuild))}; }
+        export function listScript() { return ${JSON.stringify(bundleListScript(setup.esbuild))}; }`,
     }));
   },
 };

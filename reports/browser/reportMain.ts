@@ -3,23 +3,13 @@
  */
 import { unpack } from '../explorer/model.ts';
 import type { PackedHistory } from '../explorer/packed.ts';
+import { carryClassState } from './classLinks.ts';
 import { startExplorer } from './controls.ts';
+import { startCopyButtons } from './copy.ts';
 import { allOf, boundsOf, byId, findId } from './dom.ts';
 import { onLink, startFolds, unfoldAll } from './folds.ts';
 import { startSteps } from './steps.ts';
 import { startTimeline } from './timeline.ts';
-
-function startCopyButton(button: HTMLElement): void {
-  const command = button.previousElementSibling!;
-  const label = button.textContent;
-  button.hidden = false;
-  button.onpointerleave = () => (button.textContent = label);
-  button.onclick = () =>
-    navigator.clipboard.writeText(command.textContent).then(
-      () => (button.textContent = button.dataset['done']!),
-      () => getSelection()?.selectAllChildren(command),
-    );
-}
 
 /** Scrolls a wide diagram to the culprit operation, and keeps the row labels in view. */
 function startDiagram(names: Element): void {
@@ -45,7 +35,8 @@ async function embeddedHistory(): Promise<PackedHistory> {
 }
 
 async function start(): Promise<void> {
-  if ('clipboard' in navigator) for (const button of allOf('.repro button')) startCopyButton(button);
+  startCopyButtons();
+  carryClassState(new URLSearchParams(location.search));
   if (findId('story')) startSteps(byId('story'));
   const model = findId('explorer') && unpack(await embeddedHistory());
   // What is folded cannot be measured.
@@ -54,6 +45,8 @@ async function start(): Promise<void> {
   const open = model && startExplorer(model);
   if (open && findId('scatter')) startTimeline(model, open);
   foldAgain();
+  if (new URLSearchParams(location.search).has('to'))
+    document.querySelector('#overview details')?.setAttribute('open', '');
   startFolds();
   if (open) onLink(open);
   document.documentElement.classList.add('scripted');

@@ -1,6 +1,7 @@
 /** The instructor's overview of a class: scores, common mistakes, what is left over, items that need review, and submissions that do not run. */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { listScript } from '../../harness/build/reportScripts.ts';
 import { pendingItems } from '../../harness/contract/decisions.ts';
 import { textIn, type Gradebook, type SubmissionGrade } from '../../harness/contract/grading.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
@@ -15,7 +16,6 @@ import { rowsToAdd } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 import { Matrix } from './matrix.tsx';
 import { accountOf, type Account } from './reconciliation.ts';
-import { sorting } from './sorting.ts';
 import { style } from './style.ts';
 import { gradeWords } from './words.ts';
 
@@ -42,7 +42,7 @@ export function renderClass(book: Gradebook, language: string): string {
       <NotRunning {...part} />
     </main>,
   );
-  return documentOf({ title: words.class.title, body, style, language, ownScript: sorting });
+  return documentOf({ title: words.class.title, body, style, language, ownScript: listScript() });
 }
 
 /** Also counts what is left over, since the marks of a large class would hide it. */
@@ -69,6 +69,14 @@ function Overview({
         {new Set(submissions.map(({ max }) => max)).size > 1 && (
           <p class="reason">{words.class.maximaDiffer}</p>
         )}
+        <p id="filter" hidden>
+          <input
+            type="search"
+            autocomplete="off"
+            placeholder={words.class.filter}
+            aria-label={words.class.filter}
+          />
+        </p>
         {mistakesOf(submissions, language).length > 0 && (
           <p>
             <a href="#mistakes">{words.class.mistakes}</a>

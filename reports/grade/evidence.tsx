@@ -51,7 +51,7 @@ export function Picture({
   const needsSurroundings = found.anomaly.kind === 'not-repaired' && lostWrite === undefined;
   const minimal = needsSurroundings ? undefined : minimalWindowOf(found);
   const whole = including(lostWrite, minimal ?? violationWindowOf(view, found));
-  // This page has no script that would scroll to the last request.
+  // This page's script does not scroll to the last request.
   const window = isAssertion(found.anomaly) ? fittingEnd({ view, found, window: whole }) : whole;
   if (window.shown.length === 0) return null;
   const of = minimal === undefined ? 'surroundings' : 'minimal';

@@ -9,7 +9,7 @@ import {
   type Text,
 } from '../../harness/contract/grading.ts';
 import { visible } from '../data/text.ts';
-import { pageOf, type Part } from './classPart.ts';
+import { linkToLoss, pageOf, type Part } from './classPart.ts';
 import { enteredText, markDigits } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
 
@@ -218,14 +218,20 @@ function Points({
       ? `${textIn(title, language)}: ${verdict}`
       : textIn(decision?.reason ?? why ?? verdict, language);
   });
+  const lost = items.find((item) => item.points < item.max);
+  const text = (
+    <>
+      {symbols[state]} {state !== 'open' && state !== 'absent' && words.number(points)}
+      {items.some(({ decision }) => decision) && ' *'}
+    </>
+  );
   return (
     <td
       class={state}
       data-value={state === 'open' ? unknownRank : points}
       title={reasons.map((reason) => visible(reason, 300)).join('\n')}
     >
-      {symbols[state]} {state !== 'open' && state !== 'absent' && words.number(points)}
-      {items.some(({ decision }) => decision) && ' *'}
+      {lost ? <a href={linkToLoss(grade, lost)}>{text}</a> : text}
     </td>
   );
 }

@@ -4,6 +4,7 @@ import type { GradedTrial } from '../../harness/contract/grading.ts';
 import { commandIn } from '../../harness/text/commandIn.ts';
 import { withValuesFromShell } from '../../harness/text/hiddenValues.ts';
 import { proseLengthMax, visible } from '../data/text.ts';
+import { CopyButton } from '../panels/commands.tsx';
 import type { GradeWords } from './words.ts';
 
 interface RepeatProps {
@@ -19,6 +20,7 @@ export function Repeat({ trial: { repeat }, note, words, language }: RepeatProps
       <p class="repro">
         <span>{words.repeat}</span>
         <code>{visible(commandIn(withValuesFromShell(repeat), language), proseLengthMax)}</code>
+        <CopyButton />
       </p>
       <p class="note">
         {/^npx (--no-install )?ordeal \w+ '?\./.test(repeat) && `${words.evidence.where} `}

@@ -32,7 +32,7 @@ figure{margin:.8rem 0}
 .overview>div{flex:1 1 18rem}
 .overview figure{flex:0 1 400px;margin:0;text-align:center}
 .distribution{display:block;width:100%;height:auto}
-.matrix tbody th{position:sticky;left:0;background:var(--panel)}
+.matrix:has(tbody th) th:first-child{position:sticky;left:0;background:var(--panel)}
 .distribution text{fill:var(--ink);font-size:11px}
 .distribution .tick{fill:var(--muted)}
 .distribution-bar{fill:var(--ok)}
@@ -53,6 +53,8 @@ figure{margin:.8rem 0}
 .matrix th[aria-sort] button{text-decoration:underline}
 .matrix th[aria-sort=descending] button::after{content:" ↓"}
 .matrix th[aria-sort=ascending] button::after{content:" ↑"}
+.matrix td[title] a,.points a{color:inherit}
+#filter input{font:inherit;width:min(100%,18rem);padding:2px 8px}
 .matrix .full{color:var(--good)}
 .matrix .lost{color:var(--bad);font-weight:650}
 .matrix .blocked{color:var(--muted)}

@@ -4,6 +4,7 @@
  */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { listScript } from '../../harness/build/reportScripts.ts';
 import { originalItem, pendingItems } from '../../harness/contract/decisions.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import {
@@ -46,6 +47,7 @@ import { Omitted } from './omitted.tsx';
 import { Repeat } from './repeat.tsx';
 import { style } from './style.ts';
 import { BesideLoss, WithoutLoss } from './uncharged.tsx';
+import { linkToRun, ToClass, ToRun } from './wayBack.tsx';
 import { gradeWords, type GradeWords } from './words.ts';
 
 export interface SubmissionPage {
@@ -61,13 +63,14 @@ interface ItemView {
   /** The trial that decided the item. */
   readonly trial: GradedTrial | undefined;
   readonly proof: Proof | undefined;
+  readonly runLink: string | undefined;
   readonly hints: readonly Text[];
   /** The broken promises that are probably the same mistake. */
   readonly beside: readonly Uncharged[];
 }
 
 export function renderSubmission(page: SubmissionPage): string {
-  const { book, evidence } = page;
+  const { book } = page;
   const grade = localized(page.grade, page.language);
   const language = isLanguage(page.language) ? page.language : 'en';
   const words = gradeWords(language);
@@ -77,7 +80,7 @@ export function renderSubmission(page: SubmissionPage): string {
   const lost = byLoss(visibleItems)
     .filter((item) => needsExplaining(item, grade))
     .map((item, at) => ({
-      ...shown(item, at + 1, evidence, language),
+      ...shown(item, at + 1, page, language),
       beside: uncharged.filter(({ loss }) => loss === item),
     }));
   const earned = visibleItems.filter(({ points, max }) => points === max);
@@ -92,6 +95,7 @@ export function renderSubmission(page: SubmissionPage): string {
     <PageLanguage.Provider value={language}>
       <Patterns faults={[...faults.values()]} />
       <main>
+        <ToClass words={words} />
         <Score grade={grade} {...part} />
         <StudentDecisions grade={grade} language={language} />
         {grade.problem !== undefined && (
@@ -132,6 +136,7 @@ export function renderSubmission(page: SubmissionPage): string {
     body,
     style,
     language,
+    ownScript: listScript(),
   });
 }
 
@@ -145,7 +150,7 @@ function needsExplaining(item: ItemGrade, grade: SubmissionGrade): boolean {
 function shown(
   item: ItemGrade,
   number: number,
-  evidence: ReadonlyMap<string, Evidence>,
+  { grade, evidence }: SubmissionPage,
   language: Language,
 ): Omit<ItemView, 'beside'> {
   // An item that is withheld for a doubt about the machine may have no inconclusive trial, but only a failed one.
@@ -162,7 +167,8 @@ function shown(
   const faults = run && bandsOf(run.history, failedNs).filter(({ fromNs }) => fromNs <= failedNs);
   // Nothing has shown a mistake in a program that was withheld before it ran.
   const isUntried = originalItem(item).status === 'withheld' && item.trials.length === 0;
-  return { item, trial, proof, hints: isUntried ? [] : fittingHints(item.hints ?? [], faults) };
+  const runLink = run && linkToRun(grade, trial?.evidence ?? '');
+  return { item, trial, proof, runLink, hints: isUntried ? [] : fittingHints(item.hints ?? [], faults) };
 }
 
 interface Part {
@@ -200,7 +206,11 @@ function Score({ grade, words, language }: Part & { readonly grade: SubmissionGr
             .filter(({ visibility }) => visibility === 'visible')
             .map((item) => (
               <li key={item.id} class={classOf(item)}>
-                <span>{visible(textIn(item.title, language), 120)}</span>
+                {grade.problem === undefined && needsExplaining(item, grade) ? (
+                  <a href={`#${item.id}`}>{visible(textIn(item.title, language), 120)}</a>
+                ) : (
+                  <span>{visible(textIn(item.title, language), 120)}</span>
+                )}
                 <b>
                   {pointsOf(item, words)}
                   {item.status === 'blocked' && <small> {words.statuses.blocked}</small>}
@@ -327,7 +337,7 @@ function Cause({
 }
 
 function Deduction({
-  shown: { item, trial, proof, hints, beside },
+  shown: { item, trial, proof, runLink, hints, beside },
   faults,
   words,
   language,
@@ -368,6 +378,7 @@ function Deduction({
       {proof && <Picture proof={proof} faults={faults} words={words} />}
       <Advice parts={rows} />
       {trial && <Repeat trial={trial} note={evidenceLine(item, words)} words={words} language={language} />}
+      {runLink !== undefined && <ToRun link={runLink} words={words} />}
       {beside.map((one) => (
         <BesideLoss key={one.trial.repeat} {...one} words={words} language={language} />
       ))}

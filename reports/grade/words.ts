@@ -16,6 +16,7 @@ export interface GradeWords {
   readonly review: string;
   readonly hidden: string;
   readonly repeat: string;
+  readonly wholeRun: string;
   readonly noSubmission: string;
   readonly correct: string;
   readonly printed: string;
@@ -81,6 +82,7 @@ export interface ClassWords {
   readonly distribution: string;
   readonly passed: string;
   readonly sort: string;
+  readonly filter: string;
   readonly notRunning: string;
   readonly copyOf: Readonly<Record<UnitCopy['of'], string>>;
   readonly signs: string;
@@ -107,6 +109,7 @@ const english: GradeWords = {
   review: 'Needs manual review',
   hidden: 'Hidden tests',
   repeat: 'Reproduce',
+  wholeRun: 'The report of this run',
   noSubmission: 'no submission',
   correct: 'Expected',
   printed: 'Program output',
@@ -171,6 +174,7 @@ const english: GradeWords = {
     distribution: 'Number of submissions by score',
     passed: 'full points',
     sort: 'Sort by this column',
+    filter: 'Find a name or a sign',
     notRunning: 'Submissions that do not run',
     copyOf: { starter: 'unchanged starter', solution: 'verbatim solution' },
     maximaDiffer:
@@ -201,6 +205,7 @@ const spanish: GradeWords = {
   review: 'Requiere revisión manual',
   hidden: 'Pruebas ocultas',
   repeat: 'Para reproducirlo',
+  wholeRun: 'El informe de esta ejecución',
   noSubmission: 'sin entrega',
   correct: 'Valor esperado',
   printed: 'Salida del programa',
@@ -270,6 +275,7 @@ const spanish: GradeWords = {
     distribution: 'Número de entregas por nota',
     passed: 'puntuación completa',
     sort: 'Ordenar por esta columna',
+    filter: 'Buscar un nombre o un signo',
     notRunning: 'Entregas que no se ejecutan',
     copyOf: { starter: 'código inicial sin cambios', solution: 'copia literal de la solución' },
     maximaDiffer:

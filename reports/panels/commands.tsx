@@ -41,7 +41,7 @@ export function Commands({ results }: { readonly results: HistoryResults }): JSX
 }
 
 /** The page's script shows it, and makes it copy the element before it. */
-function CopyButton({ id }: { readonly id: string }): JSX.Element {
+export function CopyButton({ id }: { readonly id?: string }): JSX.Element {
   const words = useWords(texts);
   return (
     <button type="button" id={id} data-done={words.copied} hidden>

@@ -141,7 +141,7 @@ describe('every page', function () {
     assert.equal(await unfolded(), 'violations,history,checks');
   });
 
-  it("prints the folded parts of a student's page, which has no script", async () => {
+  it("prints the folded parts of a student's page", async () => {
     const { page } = await open(pages.submission);
     const isShown = `document.querySelector('#environment table').checkVisibility()`;
     const onScreen = await page.evaluate(isShown);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { renderClass } from '../../../reports/grade/class.tsx';
 import type { Evidence } from '../../../reports/grade/evidence.tsx';
 import { renderSubmission } from '../../../reports/grade/submission.tsx';
+import { withWayBack } from '../../../reports/grade/wayBack.tsx';
 import { withRepro } from '../../../reports/panels/commands.tsx';
 import type { Gradebook, GradedTrial, SubmissionGrade } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
@@ -23,17 +24,23 @@ export function writePages(out: string, book: Gradebook, language: string): void
       join(folder, 'report.html'),
       renderSubmission({ grade, book, language, evidence: evidenceOf(out, grade) }),
     );
-    for (const trial of grade.items.flatMap(({ trials }) => trials)) addressToStudent(out, trial, language);
+    for (const trial of grade.items.flatMap(({ trials }) => trials))
+      addressToStudent(out, grade, trial, language);
   }
   writeAtomically(join(out, 'index.html'), renderClass(book, language));
 }
 
-/** The report of a trial's run shows the student's command. Its results.json keeps the grader's. */
-function addressToStudent(out: string, { evidence, repeat }: GradedTrial, language: string): void {
+/** The report of a trial's run shows the student's command, and the way back. Its results.json keeps the grader's. */
+function addressToStudent(
+  out: string,
+  grade: SubmissionGrade,
+  { evidence, repeat }: GradedTrial,
+  language: string,
+): void {
   if (evidence === undefined) return;
   const { report } = runPaths(join(out, evidence));
   const stored = orElse(() => readFileSync(report, 'utf8'), '');
-  const addressed = withRepro(stored, commandIn(repeat, language));
+  const addressed = withWayBack(withRepro(stored, commandIn(repeat, language)), grade, evidence, language);
   if (addressed !== stored) writeAtomically(report, addressed);
 }
 
