@@ -83,7 +83,7 @@ describe('the header of a pass', () => {
 
   it('tells the situations by their faults if the history does not say how they ended', () => {
     const history = raft.history.filter(({ f }) => f !== 'situation-ended');
-    assert.match(headerOf({ ...raft, history }), /<b>full restart<\/b>: all nodes lost power</);
+    assert.match(headerOf({ ...raft, history }), />full restart<\/a><\/b>: all nodes lost power</);
   });
 
   it('shows who led even without states', () => {

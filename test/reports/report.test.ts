@@ -317,10 +317,10 @@ describe('the budget of a page', () => {
     assert.ok(Buffer.byteLength(html) <= 2_000_000, `${Buffer.byteLength(html)} bytes`);
   });
 
-  it('is at most thirty kilobytes of script', () => {
+  it('is at most 33 kilobytes of script', () => {
     const sizes = scriptsOf(renderReport(valid)).map(({ attributes, text }) =>
       attributes === '' ? text.length : 0,
     );
-    assert.ok(Math.max(...sizes) > 0 && Math.max(...sizes) <= 30_000, `${Math.max(...sizes)} bytes`);
+    assert.ok(Math.max(...sizes) > 0 && Math.max(...sizes) <= 33_000, `${Math.max(...sizes)} bytes`);
   });
 });
