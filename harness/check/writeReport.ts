@@ -18,7 +18,7 @@ export function reportWriter(
   target: string,
   repro: string,
   language: Language = 'en',
-): (checked: CheckedFile) => void {
+): (checked: CheckedFile) => string {
   // `--report a.edn b.edn` is an easy mistake.
   if (
     !/\.html?$/i.test(target) &&
@@ -55,6 +55,7 @@ export function reportWriter(
     try {
       mkdirSync(dirname(target), { recursive: true });
       writeFileSync(target, html);
+      return target;
     } catch (error) {
       throw new UsageError(`--report ${target} cannot be written: ${messageOf(error)}`);
     }

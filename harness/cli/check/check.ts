@@ -18,7 +18,7 @@ import { shellQuote } from '../../text/shellQuote.ts';
 import { outputFile } from '../flagValues.ts';
 import { reporterFlag, reportTo, type OutputFlags } from '../reporters.ts';
 import { commonFlags, flag } from '../sharedFlags.ts';
-import { warningLine } from '../words.ts';
+import { reportLine, warningLine } from '../words.ts';
 import { unstyled } from '../wrap.ts';
 import { formatsTable, guaranteesTable, operationsTable, sampleHistoriesText } from './catalogues.ts';
 import { runInterruptibly } from './interruptible.ts';
@@ -161,7 +161,7 @@ function run(
   files: readonly string[],
   { initial, json, merge, language, reporter, ...flags }: Flags,
   printer: Printer,
-  writeReport?: (checked: CheckedFile) => void,
+  writeReport?: (checked: CheckedFile) => string,
 ): void {
   const histories = merge ? [files] : files;
   if (flags.exportEdn !== undefined && histories.length !== 1)
@@ -188,7 +188,8 @@ function run(
       if (!json) printer.result(flags.brief ? verdictLine(row) : headlineOf(checked, language));
       if (!json && !flags.brief) printer.result(evidenceOf(checked, language, printer.columns));
       if (reporter.length > 0) cases.push(caseOf(checked, language));
-      writeReport?.(checked);
+      const report = writeReport?.(checked);
+      if (report !== undefined && !json && !flags.brief) printer.result(`${reportLine(report, language)}\n`);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       const why = phraseIn(rejectionOf(name, error), language);

@@ -6,12 +6,12 @@ import { shellCommand } from '../../text/shellQuote.ts';
 import type { CheckedFile } from '../../check/evaluate.ts';
 import { spelled } from '../spelling.ts';
 
-/** Returns the function that writes the report, to be called after the verdict is printed. */
+/** Returns the function that writes the report and returns its path, to be called after the verdict is printed. */
 export async function createReportWriter(
   target: string,
   histories: number,
   language: Language,
-): Promise<(checked: CheckedFile) => void> {
+): Promise<(checked: CheckedFile) => string> {
   if (histories !== 1) throw new UsageError(message('cli.one-file', { flag: '--report', files: histories }));
   const { reportWriter } = await import('../../check/writeReport.ts');
   return reportWriter(

@@ -75,3 +75,11 @@ describe('the catalogue', () => {
     assert.deepEqual(codes.sort(), Object.keys(catalogue).sort());
   });
 });
+
+describe('a causal write without dependencies', () => {
+  it('is described by a whole sentence', () => {
+    const write = message('causal-write', { sequence: 1, origin: 'n1', key: 'x', dependencies: '' });
+    assert.match(phraseIn(write, 'en'), /depends on no other write$/);
+    assert.match(phraseIn(write, 'es'), /que no depende de ninguna otra$/);
+  });
+});

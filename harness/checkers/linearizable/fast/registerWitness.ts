@@ -98,7 +98,9 @@ function between(first: Fact | number, single: Fact, last: Fact): Proof {
   if ((typeof first === 'number' ? first : leftBy(first)) !== value)
     return { rows, sentence: `${head}, but ${replaced}, and ${describeChain(first, value, last)}.` };
   const seenFirst =
-    typeof first === 'number' || !isRead(first) ? '' : ` and after ${describeFactWithResponse(first)}`;
+    typeof first === 'number' || !isRead(first)
+      ? ''
+      : `${isRead(single) ? '' : ' and'} after ${describeFactWithResponse(first)}`;
   const again = `${describeNotRewritten(history, value)}${inversionOf(single, last)}`;
   return { rows, sentence: `${head}, but ${replaced}${seenFirst}, and ${again}.` };
 }

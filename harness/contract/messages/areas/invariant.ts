@@ -132,9 +132,9 @@ export const invariantMessages = {
   }),
   'causal-write': entry<Texts<'sequence' | 'origin' | 'key' | 'dependencies'>>({
     en: ({ sequence, origin, key, dependencies }) =>
-      `write ${sequence} of node ${origin} (${key}), which depends on ${dependencies}`,
+      `write ${sequence} of node ${origin} (${key}), which depends on ${dependencies || 'no other write'}`,
     es: ({ sequence, origin, key, dependencies }) =>
-      `la escritura ${sequence} del nodo ${origin} (${key}), que depende de ${dependencies}`,
+      `la escritura ${sequence} del nodo ${origin} (${key}), que ${dependencies ? `depende de ${dependencies}` : 'no depende de ninguna otra'}`,
   }),
   'vector-decreased': entry<Texts<'node' | 'before' | 'applied'>>({
     en: ({ node, before, applied }) => `the applied vector of ${node} went back from ${before} to ${applied}`,

@@ -18,6 +18,11 @@ describe('check --report', () => {
     );
   });
 
+  it('ends a full verdict with the path of the page', async () => {
+    const page = join(folder(), 'named.html');
+    assert.ok((await check(sample, '--report', page)).stdout.endsWith(`\nreport  ${page}\n`));
+  });
+
   it('rejects several files, an unwritable path, and overwriting a history', async () => {
     const history = join(folder(), 'history.edn');
     copyFileSync(sample, history);
