@@ -61,8 +61,9 @@ export function Bar({
   const language = useLanguage();
   const length = (toNs - fromNs) / endNs;
   const until = toNs > fromNs ? ` ${behaviourWords[language].to} ${atSeconds(toNs, language)}` : '';
-  const bar = (
-    <g class={kind}>
+  const Group = isLink ? 'a' : 'g';
+  return (
+    <Group class={kind} {...(isLink && { href: linkToSpan(span) })}>
       <title>{`${title} (${atSeconds(fromNs, language)}${until})`}</title>
       <rect
         x={percentOf(fromNs, endNs)}
@@ -82,13 +83,6 @@ export function Bar({
           )
         );
       })}
-    </g>
-  );
-  return isLink ? (
-    <a href={linkToSpan(span)} aria-label={title}>
-      {bar}
-    </a>
-  ) : (
-    bar
+    </Group>
   );
 }

@@ -58,8 +58,5 @@ for (const { field, headings, rows } of tables)
     };
 filter?.addEventListener('input', () => address.change({ filter: filter.value }, false));
 filter?.parentElement?.removeAttribute('hidden');
-// The copy that a student gets has neither the class nor the runs beside it.
-if (/\/submissions\/[^/]+\/report\.html$/.test(location.pathname))
-  for (const part of allOf('.beside-class')) part.hidden = false;
 address.follow();
 startCopyButtons();

@@ -6,10 +6,9 @@ import { visible } from '../data/text.ts';
 import { pageOf, reportIn } from './classPart.ts';
 import { gradeWords, type GradeWords } from './words.ts';
 
-/** This and `ToRun` stay hidden in the copy that a student gets (browser/listMain.ts). */
 export function ToClass({ words }: { readonly words: GradeWords }): JSX.Element {
   return (
-    <p class="beside-class" hidden>
+    <p class="beside-class">
       <a href="../../index.html">← {words.class.title}</a>
     </p>
   );
@@ -17,7 +16,7 @@ export function ToClass({ words }: { readonly words: GradeWords }): JSX.Element 
 
 export function ToRun({ link, words }: { readonly link: string; readonly words: GradeWords }): JSX.Element {
   return (
-    <p class="beside-class" hidden>
+    <p class="beside-class">
       <a href={link}>{words.wholeRun}</a>
     </p>
   );
@@ -43,5 +42,10 @@ export function withWayBack(
       <a href={top + pageOf(grade)}>{visible(grade.student ?? grade.name, 80)}</a>
     </p>,
   );
-  return report.replace(/<main>(<p class="beside-class">.*?<\/p>)?/, () => `<main>${links}`);
+  return standingAlone(report).replace('<main>', () => `<main>${links}`);
+}
+
+/** A page without these links, as the copy that a student gets has to be. */
+export function standingAlone(page: string): string {
+  return page.replaceAll(/<p class="beside-class">.*?<\/p>/g, '');
 }

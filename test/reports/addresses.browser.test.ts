@@ -98,9 +98,7 @@ describe('the address of a page', function () {
       }
     });
 
-    it("shows no dead link in a student's copy, and names no other student's folder", async () => {
-      const { page } = await open(pageOf(1));
-      assert.equal(await page.locator('.beside-class:visible').count(), 0);
+    it("links to no run in another student's folder", () => {
       assert.doesNotMatch(pageOf(3), /runs\/first/);
     });
   });

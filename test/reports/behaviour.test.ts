@@ -69,7 +69,7 @@ describe('the header of a pass', () => {
         .match(/<li><b><a href="\?from=[^"]+#overview">[^<]+<\/a><\/b>[:,(\s]+\w/g)?.length,
       turns.length,
     );
-    assert.equal(header.match(/<g class="turn">/g)?.length, turns.length);
+    assert.equal(header.match(/<a class="turn" href="\?from=/g)?.length, turns.length);
     const { turns: shown } = viewOf(raft);
     const { lanes } = lanesOf(viewOf(raft), Infinity);
     for (const { node, cutOff } of lanes) {

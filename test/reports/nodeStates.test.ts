@@ -65,7 +65,10 @@ describe('the roles of the nodes', () => {
   it('are in the header of a pass', () => {
     const run = syntheticRun({ seed: 1, operations: 60, seconds: 10, faults: false, staleRead: false });
     const [header] = /<header.*<\/header>/s.exec(renderReport({ ...run, states }))!;
-    assert.match(header, /aria-label="n2">.*<g class="leader"><title>leader, term 2 \(4\.000 s to/);
+    assert.match(
+      header,
+      /aria-label="n2">.*<a class="leader" href="[^"]+"><title>leader, term 2 \(4\.000 s to/,
+    );
     assert.match(header, /roles are sampled.*There was no leader for about 1\.0 s/);
     assert.doesNotMatch(renderReport(run), /id="nodes"/);
   });

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:f
 import { basename, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { ZipFile } from 'yazl';
+import { standingAlone } from '../../../reports/grade/wayBack.tsx';
 import type { Gradebook } from '../../contract/grading.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
 import { moodleEntries } from './moodleFeedback.ts';
@@ -23,7 +24,8 @@ export async function collectReports(out: string, book: Gradebook): Promise<Grad
   rmSync(archive, { force: true });
   for (const file of readdirSync(folder).filter(isCopy)) rmSync(join(folder, file));
 
-  const reportOf = (name: string): Buffer => readFileSync(originalOf(name));
+  const reportOf = (name: string): Buffer =>
+    Buffer.from(standingAlone(readFileSync(originalOf(name), 'utf8')));
   for (const { name } of book.submissions) writeAtomically(join(folder, `${name}.html`), reportOf(name));
   const entries = moodleEntries(book);
   if (entries.size === 0) return book;
