@@ -138,18 +138,7 @@ export function Chart(props: ChartProps): JSX.Element {
           </text>
         ))}
       </svg>
-      {/* On a phone, the chart's own small print would be too small. */}
-      <div class="key small-print">
-        {legend.map(({ mark, text }) => (
-          <span key={text}>
-            <svg class="plot" viewBox="-9 -9 18 18" aria-hidden="true">
-              {mark}
-            </svg>
-            {text}
-          </span>
-        ))}
-        <p>{[`${source}.`, ...questions].join(' ')}</p>
-      </div>
+      <SmallPrint legend={legend} text={[`${source}.`, ...questions].join(' ')} />
       <p class="save">
         {['svg', 'png'].map((format) => (
           <button key={format} type="button" value={format} aria-describedby={`${id}-t`}>
@@ -157,6 +146,23 @@ export function Chart(props: ChartProps): JSX.Element {
           </button>
         ))}
       </p>
+    </div>
+  );
+}
+
+/** Takes the place of the chart's own legend and remarks on a phone, where those would be too small. */
+function SmallPrint(props: { readonly legend: readonly LegendEntry[]; readonly text: string }): JSX.Element {
+  return (
+    <div class="key small-print">
+      {props.legend.map(({ mark, text }) => (
+        <span key={text}>
+          <svg class="plot" viewBox="-9 -9 18 18" aria-hidden="true">
+            {mark}
+          </svg>
+          {text}
+        </span>
+      ))}
+      <p>{props.text}</p>
     </div>
   );
 }

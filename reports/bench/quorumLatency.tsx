@@ -57,9 +57,7 @@ function QuorumLatency(props: {
   return (
     <Chart
       id={id}
-      size={
-        viewsBySize(view).find(({ subjects }) => plane.subjects.every((one) => subjects.includes(one)))?.size
-      }
+      size={sizeOf(plane, view)}
       title={`${words.byQuorums}: ${titleOf(plane, language)}`}
       source={sourceOf(view, mode)}
       description={words.aboutByQuorums(tail)}
@@ -105,6 +103,11 @@ function QuorumLatency(props: {
       ))}
     </Chart>
   );
+}
+
+function sizeOf(plane: Plane, view: BenchView): BenchView['size'] {
+  return viewsBySize(view).find(({ subjects }) => plane.subjects.every((one) => subjects.includes(one)))
+    ?.size;
 }
 
 /** All charts of a mode share their percentile and their axis, so that they can be compared. */

@@ -29,7 +29,6 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
   const stack = byId('stack');
   const scatter = new Scatter(model);
   const { plot } = scatter;
-  const brush = stack.appendChild(html('div', { class: 'brush', hidden: '' }));
   const draw = (): void => {
     scatter.width = stack.clientWidth || scatter.width;
     stretchPlots(scatter);
@@ -56,6 +55,42 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
     return true;
   };
 
+  listenToPointer(scatter, show, open);
+  stack.ondblclick = () => press('Escape');
+  addEventListener('keydown', (event) => {
+    const { key, ctrlKey, metaKey, altKey } = event;
+    if (key === 'Escape') press(key);
+    else if (ctrlKey || metaKey || altKey || !byId('overview').contains(document.activeElement)) return;
+    else if (press(key)) event.preventDefault();
+  });
+  for (const button of allOf<HTMLButtonElement>('#zoom-note button'))
+    button.onclick = () => press(button.value);
+  for (const link of allOf<Element>('a[href^="?from="]'))
+    link.addEventListener('click', (event) => {
+      event.preventDefault();
+      const { searchParams, hash } = new URL(link.getAttribute('href')!, location.href);
+      show(...spanIn(searchParams), true);
+      history.replaceState(null, '', hash);
+      reveal(byId('overview'));
+    });
+
+  byId('zoom-note').hidden = false;
+  address.follow();
+  new ResizeObserver(() => {
+    // A folded panel has no width.
+    if (stack.clientWidth > 0 && stack.clientWidth !== scatter.width) draw();
+  }).observe(stack);
+  matchMedia('(prefers-color-scheme: dark)').onchange = () => scatter.draw();
+}
+
+/** A drag zooms, and a click opens the operation under it. */
+function listenToPointer(
+  scatter: Scatter,
+  show: (fromNs: number, toNs: number, isStep: boolean) => void,
+  open: (link: string) => void,
+): void {
+  const stack = byId('stack');
+  const brush = stack.appendChild(html('div', { class: 'brush', hidden: '' }));
   let origin: number | undefined;
   stack.onpointerdown = (event) => {
     if (event.button !== 0 || (event.target as Element).closest('a')) return;
@@ -85,31 +120,6 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
     }
   };
   stack.onpointerleave = () => scatter.showTip(undefined);
-  stack.ondblclick = () => press('Escape');
-  addEventListener('keydown', (event) => {
-    const { key, ctrlKey, metaKey, altKey } = event;
-    if (key === 'Escape') press(key);
-    else if (ctrlKey || metaKey || altKey || !byId('overview').contains(document.activeElement)) return;
-    else if (press(key)) event.preventDefault();
-  });
-  for (const button of allOf<HTMLButtonElement>('#zoom-note button'))
-    button.onclick = () => press(button.value);
-  for (const link of allOf<Element>('a[href^="?from="]'))
-    link.addEventListener('click', (event) => {
-      event.preventDefault();
-      const { searchParams, hash } = new URL(link.getAttribute('href')!, location.href);
-      show(...spanIn(searchParams), true);
-      history.replaceState(null, '', hash);
-      reveal(byId('overview'));
-    });
-
-  byId('zoom-note').hidden = false;
-  address.follow();
-  new ResizeObserver(() => {
-    // A folded panel has no width.
-    if (stack.clientWidth > 0 && stack.clientWidth !== scatter.width) draw();
-  }).observe(stack);
-  matchMedia('(prefers-color-scheme: dark)').onchange = () => scatter.draw();
 }
 
 /** Stretches the data by changing its viewBox. Text is repositioned instead, so that it is not distorted. */

@@ -51,7 +51,9 @@ function NoticeBar({ player, notice }: PlayerProps & { readonly notice: Notice }
   const link = useLink(player);
   const copied = notice.hasLink ? link : notice.copy;
   const bar = useRef<HTMLParagraphElement>(null);
-  useEffect(() => void bar.current?.scrollIntoView({ block: 'nearest' }), [notice]);
+  useEffect(() => {
+    bar.current?.scrollIntoView({ block: 'nearest' });
+  }, [notice]);
   return (
     <p class="notice warning line" role="alert" ref={bar}>
       <span>{visible(notice.text, 400)}</span>

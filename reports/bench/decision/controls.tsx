@@ -42,7 +42,7 @@ export function controlsOf(view: BenchView): RequirementControls | undefined {
   // A pruned grid may lack the best size for other requirements.
   if (profiles.length < 2 || view.results.isGridPruned) return undefined;
   const { initial } = decisions[0]!;
-  const { readPercent, guarantee = 'none', latencyMs = 0 } = initial;
+  const { readPercent } = initial;
   const differsBySize = decisions.some((decision) => decision.initial.failures !== initial.failures);
   const hasProbes = view.subjects.some(({ measured }) => measured?.staleness);
   const tolerances = profiles.flatMap(({ tolerance }) => tolerance ?? []);
@@ -88,7 +88,21 @@ export function controlsOf(view: BenchView): RequirementControls | undefined {
       values: ascending([...nines, initial.nines]),
       label: (value) => (value === 0 ? words.any : availabilityText(10 ** -Number(value), view.language)),
     },
-    // Only flags can set the last two. Here they can be lifted.
+    ...flagControls(initial, words),
+  ];
+  return {
+    choices: choices.filter((control) => control !== false),
+    initial: differsBySize ? { ...initial, failures: bySize } : initial,
+    hasTolerances,
+  };
+}
+
+/** The requirements that only flags can set. Here they can be lifted. */
+function flagControls(
+  { guarantee = 'none', latencyMs = 0 }: Requirements,
+  words: typeof controlWords.en,
+): readonly (Control | false)[] {
+  return [
     guarantee !== 'none' && {
       name: 'guarantee',
       legend: words.guarantee,
@@ -102,11 +116,6 @@ export function controlsOf(view: BenchView): RequirementControls | undefined {
       label: (value) => (value === 0 ? words.any : `${value} ms`),
     },
   ];
-  return {
-    choices: choices.filter((control) => control !== false),
-    initial: differsBySize ? { ...initial, failures: bySize } : initial,
-    hasTolerances,
-  };
 }
 
 function ascending(values: readonly number[]): readonly number[] {
