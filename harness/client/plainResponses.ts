@@ -6,6 +6,7 @@ import type { ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import { clusterWords, noValueText, withNumbers } from './foreignResponses.ts';
+import { withShortValues } from './longValues.ts';
 
 /** Updates without a condition. The text of a `cas` may say in any words that it did not match. */
 const unconditional: ReadonlySet<ActionKind> = new Set([
@@ -40,17 +41,20 @@ const successWords =
 
 /** The body as text, if it is plain and this operation may respond in that way. */
 export function plainTextOf(
-  { isForeign, operations }: ApiProfile,
+  { isForeign, operations, valueBytes }: ApiProfile,
   kind: ActionKind,
   { body, raw }: Extract<WireOutcome, { readonly kind: 'answer' }>,
 ): string | undefined {
   const { result, answers } = operations[kind] ?? {};
   const mayBePlain = kind === 'read' ? result === '' : unconditional.has(kind) && result === undefined;
   if (isForeign !== true || !mayBePlain || answers?.ok !== undefined) return undefined;
-  const text = (
+  const sent = (
     body === undefined ? raw?.text : typeof body === 'string' ? body : JSON.stringify(body)
   )?.trim();
-  return text === undefined || text.length > textLengthMax || notPlain.test(text) ? undefined : text;
+  if (sent === undefined) return undefined;
+  const value = valueBytes === undefined ? sent : withShortValues(sent, valueBytes);
+  const text = typeof value === 'number' ? String(value) : sent;
+  return text.length > textLengthMax || notPlain.test(text) ? undefined : text;
 }
 
 /** The result, or `info` if the text may report a failure. */
