@@ -167,13 +167,18 @@ export class VirtualFiles {
     if (before === 'directory' || entry === 'directory') this.syncedNames.delete(path);
     else if (!this.syncedNames.has(path)) this.syncedNames.set(path, before);
     this.entries.set(path, entry);
+    // A deleted folder takes its old names along.
+    if (needsSync && before === 'directory' && entry === null) this.syncFolder(path);
   }
 
   syncFolder(folder: string): void {
     const paths = [...this.syncedNames.keys()].filter((path) => dirname(path) === folder);
     const named = new Set(paths.map((path) => this.entries.get(path)));
+    const left = new Set<Entry | null | undefined>(paths.flatMap((path) => this.syncedNames.get(path) ?? []));
     for (const path of paths) this.syncedNames.delete(path);
     for (const [path, file] of this.syncedNames) if (named.has(file)) this.syncedNames.set(path, null);
+    for (const path of this.syncedNames.keys())
+      if (left.has(this.entries.get(path))) this.syncFolder(dirname(path));
   }
 
   makeDirectories(path: string): void {

@@ -91,8 +91,11 @@ export class Disks {
 
   /** A command prefix that puts this folder on the disk with this number. It execs the command. */
   enter(disk: number, folder: string, syncsInstantly = false): readonly string[] {
-    if (this.syncsFolders && !this.names.has(disk))
+    if (this.syncsFolders && !this.names.has(disk)) {
       this.names.set(disk, new FolderNames(folder, `${folder}-names`));
+      // A node that joins later has missed `sync`, and would lose its own program.
+      this.syncFolder(disk, null);
+    }
     return [
       this.program,
       'launch',

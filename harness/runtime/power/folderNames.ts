@@ -1,6 +1,7 @@
 /**
  * The names of real files that a power loss can undo, in either runtime. Each folder returns to the files that it had at its last
- * sync. Creating, renaming and deleting a folder itself are durable at once.
+ * sync. Creating, renaming and deleting a folder itself are durable at once. A rename is atomic, so once a file's old name is
+ * gone for good, the folder of its new one counts as synced.
  */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
@@ -44,14 +45,19 @@ export class FolderNames {
         if (named.has(file) && orElse(() => inodeAt(join(path, name)), '') !== file)
           synced.get(id)!.delete(name);
     this.synced = synced;
-    for (const file of this.pinned.difference(new Set(synced.values().flatMap((one) => one.values())))) {
+    const nameless = this.pinned.difference(new Set(synced.values().flatMap((one) => one.values())));
+    for (const file of nameless) {
       fs.rmSync(join(this.pins, file));
       this.pinned.delete(file);
     }
+    for (const { path, inode } of nameless.size === 0 ? [] : foldersBelow(this.root))
+      if (filesIn(path).some((file) => nameless.has(file) && !this.pinned.has(file))) this.sync(inode);
   }
 
   /** The node must be down. Returns the base names that no longer lead to their latest file. What is read-only survives. */
   undo(): readonly string[] {
+    // This syncs no folder, but notices those that were deleted.
+    this.sync('');
     const undone: string[] = [];
     for (const { path, id } of foldersBelow(this.root)) {
       const synced = this.synced.get(id);
@@ -91,6 +97,13 @@ const inodeAt = (path: string): string => String(fs.lstatSync(path, { bigint: tr
 function listingOf(folder: string): Listing {
   const files = fs.readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
   return new Map(files.map(({ name }) => [name, inodeAt(join(folder, name))]));
+}
+
+/** Their inodes. The node may be running, and rename them meanwhile. */
+function filesIn(folder: string): readonly string[] {
+  return orElse(() => fs.readdirSync(folder), []).map((name) =>
+    orElse(() => inodeAt(join(folder, name)), ''),
+  );
 }
 
 /**

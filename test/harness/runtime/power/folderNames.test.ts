@@ -22,12 +22,21 @@ describe('the names in a folder', () => {
     return [root, new FolderNames(root, join(folder(), 'pins'))];
   }
 
-  it('return to those of its last sync, and no file gets two', async () => {
+  it('return to those of its last sync, and no moved file gets two or none', async () => {
     const property = fc.property(steps, (made) => {
       const [root, real] = emptyRoot();
       const virtual = new VirtualFiles('/program', ['/a', '/b']);
       let now = new Map<string, string>();
       const synced = new Map<string, string>();
+      const sync = (parent: string): void => {
+        const before = [...synced.values()];
+        const listed = [...now].filter(([name]) => name.startsWith(parent));
+        for (const [name, text] of synced)
+          if (name.startsWith(parent) || listed.some((one) => one[1] === text)) synced.delete(name);
+        for (const [name, text] of listed) synced.set(name, text);
+        for (const [name, text] of now)
+          if (before.includes(text) && ![...synced.values()].includes(text)) sync(name.slice(0, 2));
+      };
       for (const [at, [step, from, to]] of [...made, ['lose', '', ''] as const].entries()) {
         if (step === 'create' && !now.has(from)) {
           fs.writeFileSync(root + from, `${at}`);
@@ -45,10 +54,7 @@ describe('the names in a folder', () => {
           const parent = from.slice(0, 2);
           real.sync(String(fs.statSync(root + parent, { bigint: true }).ino));
           virtual.syncFolder(parent);
-          const listed = [...now].filter(([name]) => name.startsWith(parent));
-          for (const [name, text] of synced)
-            if (name.startsWith(parent) || listed.some((one) => one[1] === text)) synced.delete(name);
-          for (const [name, text] of listed) synced.set(name, text);
+          sync(parent);
         } else if (step === 'lose') {
           const lost = [...now].filter(([name, text]) => synced.get(name) !== text).length;
           assert.deepEqual(
@@ -69,6 +75,26 @@ describe('the names in a folder', () => {
     });
     await fc.assert(property, { seed: 1, numRuns: 100 });
   });
+
+  for (const step of ['synced', 'deleted'])
+    it(`keep a file that has moved there from a folder which is then ${step}`, () => {
+      const [root, real] = emptyRoot();
+      fs.writeFileSync(`${root}/a/x`, 'data');
+      real.sync(null);
+      fs.renameSync(`${root}/a/x`, `${root}/b/x`);
+      if (step === 'deleted') fs.rmdirSync(`${root}/a`);
+      else real.sync(String(fs.statSync(`${root}/a`, { bigint: true }).ino));
+      assert.deepEqual([real.undo(), fs.readdirSync(`${root}/b`)], [[], ['x']]);
+
+      const virtual = new VirtualFiles('/program', ['/a', '/b']);
+      virtual.set('/a/x', new VirtualFile(Buffer.from('data')));
+      virtual.set('/b/x', virtual.get('/a/x'), true);
+      virtual.set('/a/x', null, true);
+      if (step === 'deleted') virtual.set('/a', null, true);
+      else virtual.syncFolder('/a');
+      virtual.losePower({ damage: 'cut', seed: '' });
+      assert.deepEqual(virtual.list('/b'), ['x']);
+    });
 
   it('are left alone behind a link', () => {
     const [root, names] = emptyRoot();
