@@ -27,7 +27,10 @@ export type DiskTrouble =
    * Linux, a failed sync marks its pages clean. The next one succeeds, and the data is gone after a power loss.
    */
   | { readonly kind: 'error'; readonly call: FailingCall }
-  /** The first write that would make a file grow comes up short, and later ones fail with ENOSPC. */
+  /**
+   * Writes fail with ENOSPC, but the first comes up short if it would make a file grow. Overwrites fail too, as under copy-on-write, or a
+   * database that reserves its log would meet nothing. They fail whole, since a program may rely on a sector being atomic.
+   */
   | { readonly kind: 'full' }
   /** One file changes while the node is down. What is left of the damage is repaired when the trouble ends. */
   | Corrupt

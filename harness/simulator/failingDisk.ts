@@ -27,7 +27,8 @@ export class FailingDisk {
     const call = made === 'growth' ? 'write' : made;
     let error: DiskError;
     if (trouble?.kind === 'error' && trouble.call === call) error = 'EIO';
-    else if (trouble?.kind === 'full' && made === 'growth') error = hasFailed ? 'ENOSPC' : 'short';
+    else if (trouble?.kind === 'full' && call === 'write')
+      error = made === 'growth' && !hasFailed ? 'short' : 'ENOSPC';
     else return undefined;
     this.hasFailed = true;
     if (!hasFailed) this.report({ call, file, error });

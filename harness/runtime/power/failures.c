@@ -105,8 +105,7 @@ static long fail_write(Disk *disk, int listener, const struct seccomp_notif *cal
   if (disk->trouble == FAILS_WRITES) return -EIO;
   Range range = range_of(call);
   off_t at = flags & O_APPEND ? status->st_size : range.at == AT_POSITION ? position : range.at;
-  if (at + range.length <= status->st_size) return 0;
-  if (disk->failed_with != 0) return -ENOSPC;
+  if (at + range.length <= status->st_size || disk->failed_with != 0) return -ENOSPC;
   before_call(disk, listener, call);
   long written = write_half(call, link, status, flags, at);
   return written > 0 ? written : -ENOSPC;

@@ -21,6 +21,7 @@ import { processesWith } from '../../../e2e/processes.ts';
 import { needs } from '../../../programs.ts';
 import { Model } from './model.ts';
 import { remainsOf } from '../../../../harness/runtime/power/survival.ts';
+import { FailingDisk } from '../../../../harness/simulator/failingDisk.ts';
 
 const operations = resolve('test/harness/runtime/power/operations.py');
 const seeds = Number(process.env['POWER_SEEDS'] ?? 5);
@@ -159,6 +160,29 @@ describe('the disks of real programs', () => {
       sizes.add(read().length);
     }
     assert.ok(sizes.has(701) || sizes.has(1401), [...sizes].join());
+  });
+
+  it('leaves a node that joins later the files that it was given', async () => {
+    mkdirSync(join(folderOf(), 'program'));
+    writeFileSync(join(folderOf(), 'program', 'given'), '');
+    disks.syncsFolders = true;
+    try {
+      shell(': >program/made');
+    } finally {
+      disks.syncsFolders = false;
+    }
+    await losePower();
+    assert.deepEqual(readdirSync(join(folderOf(), 'program')), ['given']);
+  });
+
+  it('fails a whole overwrite on a full disk, as the simulator does', async () => {
+    shell('printf abcd >f');
+    await disks.failCalls(disk, 'growth');
+    shell('printf wxyz 2>/dev/null 1<>f');
+    assert.deepEqual([await disks.failCalls(disk, 'none'), read()], [{ file: 'f', error: 'ENOSPC' }, 'abcd']);
+    const simulated = new FailingDisk();
+    simulated.set({ kind: 'full' }, () => undefined);
+    assert.equal(simulated.errorOf('write', 'f'), 'ENOSPC');
   });
 
   it('counts a sync that does not wait for the real disk', async () => {
