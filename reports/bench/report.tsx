@@ -31,7 +31,9 @@ export function renderBench(
   environment: Environment,
   { isRunning = false, language = 'en' }: PageOptions = {},
 ): string {
-  const data: BenchData = { results: localized(results, language), environment, language, isRunning };
+  // A problem quotes the program's output. The page does not show that, so it must not carry it.
+  const { problem: _, ...shown } = results;
+  const data: BenchData = { results: localized(shown, language), environment, language, isRunning };
   const main = renderToString(
     <main>
       <BenchPage data={data} state={initialState} />

@@ -1,12 +1,13 @@
 /** `runBench` as a library call. test/e2e/bench.test.ts covers complete benchmarks. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BenchFolder } from '../../../harness/bench/folder.ts';
 import { runBench, type BenchOptions, type BenchProgress } from '../../../harness/bench/runBench.ts';
 import type { Measured } from '../../../harness/contract/bench.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
+import { textOfPage } from '../../english.ts';
 import { measured } from './plan/measured.ts';
 
 describe('runBench', () => {
@@ -115,12 +116,12 @@ describe('runBench', () => {
     let page = '';
     const onProgress = (event: BenchProgress): void => {
       if (event.type !== 'simulated') return;
-      page = readFileSync(join(event.folder, 'bench.html'), 'utf8');
+      page = textOfPage(join(event.folder, 'bench.html'));
       controller.abort();
     };
     await runBench({ resume: true, out, signal: controller.signal, onProgress });
     assert.match(page, /Real processes are still being measured/);
-    assert.match(readFileSync(folder.file('bench.html'), 'utf8'), /This benchmark was interrupted/);
+    assert.match(textOfPage(folder.file('bench.html')), /This benchmark was interrupted/);
   });
 
   it('reports progress, and returns partial results when the signal aborts', async () => {

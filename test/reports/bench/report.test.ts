@@ -34,6 +34,11 @@ function changed(
 }
 
 describe('the report of a benchmark', () => {
+  it('carries nothing of what a failed program printed', () => {
+    const failed = { ...quorum, problem: { explanation: 'cannot log in with hunter2' } } as BenchResults;
+    assert.ok(renderBench(failed, environment) === page);
+  });
+
   it('starts with one recommendation, its four metrics and its plot', () => {
     const results = bothGrids();
     const text = textOf(renderBench(results, environment));
@@ -102,7 +107,7 @@ describe('the report of a benchmark', () => {
       assert.doesNotMatch(html, /class="plane/);
       assert.match(html, /class="figures bars-table"/);
     }
-    assert.match(renderBench(partialBench(1), environment), /This benchmark was interrupted/);
+    assert.match(textOf(renderBench(partialBench(1), environment)), /This benchmark was interrupted/);
     const subjects = raftBench(1).subjects.map(({ subject, claim }) => ({ subject, claim }));
     const nothing = renderBench({ ...raftBench(1), subjects, answers: [], isPartial: true }, environment);
     assert.doesNotMatch(textOf(nothing), /compared in virtual time|Latency and freshness/);
