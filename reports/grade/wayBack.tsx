@@ -28,13 +28,17 @@ export function linkToRun({ name }: SubmissionGrade, evidence: string): string |
   return evidence.startsWith(own) ? reportIn(evidence.slice(own.length)) : undefined;
 }
 
-/** The stored report of a trial's run, with links to the class and the submission in place of any earlier ones. */
+/**
+ * The stored report of a trial's run, with links to the class and the submission in place of any earlier ones. A run in
+ * another's folder stays as it is, since it must not name this student.
+ */
 export function withWayBack(
   report: string,
   grade: SubmissionGrade,
   evidence: string,
   language: string,
 ): string {
+  if (linkToRun(grade, evidence) === undefined) return report;
   const top = '../'.repeat(evidence.split('/').length);
   const links = renderToString(
     <p class="beside-class">

@@ -112,6 +112,18 @@ describe('the reports that go back to students', () => {
     assert.deepEqual(readdirSync(at('student-reports')).sort(), ['Team 4 annotated.html', 'Team 5.html']);
   });
 
+  it("come with runs that name their own student, although a classmate's grade cites them", async () => {
+    const evidence = 'submissions/ana/runs/1';
+    const trial = { name: 'a', outcome: 'violated', why: 'b', repeat: 'c', seconds: 1, evidence } as const;
+    const items = [itemGrade('reads', 0, { trials: [trial] })];
+    mkdirSync(at(evidence), { recursive: true });
+    writeFileSync(at(evidence, 'report.html'), '<main></main>');
+    await write([submissionGrade('ana', items), submissionGrade('zoe', items)]);
+    const report = readFileSync(at(evidence, 'report.html'), 'utf8');
+    assert.match(report, />ana</);
+    assert.doesNotMatch(report, /zoe/);
+  });
+
   it('need no other file, and hold nothing of a hidden item or of a classmate with the same files', async () => {
     const trial = {
       name: 'SECRET',
