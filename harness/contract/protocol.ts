@@ -47,6 +47,11 @@ export interface Protocol extends ReplyFacts, Sending {
   readonly setup?: readonly SetupRequest[];
 }
 
+/** Whether it is only a guess that a read found no key. */
+export function guessesAbsence(protocol: Protocol | undefined): boolean {
+  return protocol !== undefined && protocol.missing === undefined;
+}
+
 export interface Entry {
   readonly key: string;
   readonly value: string;

@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../base/ids.ts';
 import type { OptionValues } from '../../contract/system.ts';
+import { guessesAbsence } from '../../contract/protocol.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Submission } from '../../contract/submission.ts';
@@ -141,7 +142,7 @@ async function connectAdapter(
     },
   );
   const client: AdapterClient = adapterClient(adapter, all);
-  client.guessesAbsence = manifest.protocol !== undefined && manifest.protocol.missing === undefined;
+  client.guessesAbsence = guessesAbsence(manifest.protocol);
   client.onClose = () => grpc?.client.close();
   return { client, nodes: all.filter(({ name }) => entrances.includes(name as NodeId)) };
 }

@@ -5,6 +5,7 @@ import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
+import { guessesAbsence } from '../../contract/protocol.ts';
 import { isAdapted, type Submission } from '../../contract/submission.ts';
 import { VirtualGrpcClient } from '../../guests/grpc/grpcClient.ts';
 import type { LibraryGuest } from '../../guests/javascript/libraryGuest.ts';
@@ -77,6 +78,7 @@ function clientOf(
       [...nodes.values()],
       timers,
     );
+    ready.guessesAbsence = guessesAbsence(protocol);
     const readyMs = readyMsOf(manifest);
     const definition = { name: manifest.name, readySeconds: readyMs / 1000, timeoutMs: readyMs };
     const entrances = nodesIn(deployment, deployment.clientRole).flatMap((node) => nodes.get(node) ?? []);

@@ -124,6 +124,21 @@ describeDeeper('sim with a submission', (isDeep) => {
     assert.equal(code, 1, stdout);
   });
 
+  it('convicts by the reply for a missing key only if that is stated', async () => {
+    const protocol = {
+      ...{ write: 'SET {key} {value}', read: 'GET {key}', written: '^OK', value: '^OK (.+)' },
+      setup: [{ to: 1, send: 'OPEN', until: 'OK' }],
+    };
+    const codeWith = async (fact: object): Promise<number | null> => {
+      const run = ['node', 'store.mjs', '{id}', 'local-reads'];
+      return (await sim({ run, client: undefined, protocol: { ...protocol, ...fact } })).code;
+    };
+    assert.deepEqual(
+      [await codeWith({ missing: 'null' }), await codeWith({ probablyMissing: 'null' })],
+      [1, 2],
+    );
+  });
+
   it("shows a failed build's output", async () => {
     const { code, stderr } = await sim({ build: ['sh', '-c', 'echo no compiler >&2; exit 4'] });
     assert.equal(code, 3);
