@@ -362,6 +362,15 @@ describe('stated replies', () => {
     await assert.rejects(guessed.write(printing('OK', 'exit 0 [quorum]'), entry), { code: 'UNKNOWN_REPLY' });
   });
 
+  it('take no status for the value if the capture is empty', () =>
+    assert.rejects(operationsOf({ value: '^200 (.*)' }).read(printing('200 '), entry), {
+      code: 'UNKNOWN_REPLY',
+    }));
+
+  it('match the dot of a key only with a dot', () => {
+    assert.deepEqual(valuesIn('^{key}=(.+)', 'a.b=1\naxb=2', 'a.b'), ['1']);
+  });
+
   it('put nothing but words into a command', () =>
     assert.rejects(operationsOf().write(printing('OK'), { key: 'a;b', value: 1 }), { name: 'NotApplied' }));
 });

@@ -7,8 +7,14 @@ export function filled(template: string, entry: Entry): string {
   );
 }
 
+/** The dot is the only character of a key or a value that has a meaning in a pattern. */
+function expressionOf(pattern: string, entry: Entry, flags: string): RegExp {
+  const literal = (field: string): string => filled(field, entry).replaceAll('.', '\\.');
+  return new RegExp(pattern.replaceAll(/\{\w+\}/g, literal), flags);
+}
+
 export function matches(pattern: string | undefined, reply: string, entry: Entry): boolean {
-  return pattern !== undefined && new RegExp(filled(pattern, entry), 'm').test(reply);
+  return pattern !== undefined && expressionOf(pattern, entry, 'm').test(reply);
 }
 
 /** The distinct values that the pattern captures, in any of its matches. A capture may be a list. */
@@ -19,8 +25,9 @@ export function valuesIn(
   isValue: (word: string) => boolean = isPositive,
 ): readonly string[] {
   if (pattern === undefined) return [];
-  const all = [...reply.matchAll(new RegExp(filled(pattern, { key, value: '' }), 'gm'))];
-  const lists = all.map(([whole, ...groups]) => (groups.find(Boolean) ?? whole).match(/[\w.:-]+/g) ?? []);
+  const all = [...reply.matchAll(expressionOf(pattern, { key, value: '' }, 'gm'))];
+  const texts = all.map(([whole, ...groups]) => (groups.length === 0 ? whole : (groups.find(Boolean) ?? '')));
+  const lists = texts.map((text) => text.match(/[\w.:-]+/g) ?? []);
   return [...new Set(lists.filter((words) => words.every(isValue)).flat())];
 }
 
