@@ -73,7 +73,9 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
     const isKeyless = path !== undefined && !service.hasKeys(kind);
     const fields = actionFields[kind].filter((field) => field !== 'key' || !isKeyless);
     const body = Object.fromEntries(fields.map((field) => [field, `{${field}}`]));
-    const results = { result: 'result', ...(kind === 'read' && { siblings: 'result' }) };
+    // Where transactions append to a key, a list is its one value.
+    const hasSiblings = kind === 'read' && operations.txn === undefined;
+    const results = { result: 'result', ...(hasSiblings && { siblings: 'result' }) };
     return { method: 'POST', path: `/${kind}`, body, ...results, ...(refusals && { refusals }) };
   };
   const { leader, ready } = operationsProfile;

@@ -87,6 +87,19 @@ describe('a client adapter', () => {
     assert.equal(adapterProfile({ setup() {} }, crdtProfile), crdtProfile);
   });
 
+  it('returns siblings as a list, unless transactions append to its keys', () => {
+    const done = (): Promise<never> => Promise.resolve(null as never);
+    const readBy = (operations: object, result: number[]): unknown =>
+      attemptOutcome(
+        adapterProfile({ operations }, crdtProfile),
+        { kind: 'read', key: 'k' },
+        { kind: 'answer', status: 200, body: { result } },
+      );
+    assert.deepEqual(readBy({ read: done }, [1, 2]), { kind: 'ok', result: { values: [1, 2] } });
+    for (const result of [[], [1], [1, 2]])
+      assert.deepEqual(readBy({ read: done, txn: done }, result), { kind: 'ok', result });
+  });
+
   it('gets a definite failure from a gRPC call only if the request was never sent', async () => {
     assert.deepEqual(await nodeWith({ kind: 'answer', status: 200, body: { a: 1 } }).call('/Store/Get'), {
       a: 1,
