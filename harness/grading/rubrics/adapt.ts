@@ -11,7 +11,7 @@ import type { Omission, ProgramRules, Rubric, RubricItem, Text } from '../../con
 import type { ApiOverrides, Manifest } from '../../contract/submission.ts';
 import { mismatches, testsFor, type ProgramTraits } from '../../directed/applicable.ts';
 import { sizedFor } from '../../targets/modelOptions.ts';
-import { adapterProfile } from '../../targets/submission/adapter.ts';
+import { adapterOfProtocol, adapterProfile } from '../../targets/submission/adapter.ts';
 import { accessOf, modelOf, offeredBy, profileOf } from '../../targets/submission/asModel.ts';
 import { withoutRandomRuns } from '../../targets/submission/randomRuns.ts';
 import { baseModelOf } from '../../targets/submission/target.ts';
@@ -75,7 +75,7 @@ function testedTitle({ id, title, tests = [] }: RubricItem): Text {
 export function declaredProgram(
   manifest: Manifest,
   network: NetworkKind,
-  adapter?: Adapter<unknown>,
+  adapter: Adapter<unknown> | undefined = adapterOfProtocol(manifest),
 ): ProgramTraits {
   const base = baseModelOf(manifest);
   const model = modelOf(withoutRandomRuns(manifest), base);

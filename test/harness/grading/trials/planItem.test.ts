@@ -394,6 +394,15 @@ describe('the plan of an item', () => {
     assert.equal((await planTest({ ...program, test: 'write-and-read' })).profile.name, 'adapter');
   });
 
+  it("plans only the operations of the rubric's protocol, and rejects a submission's", async () => {
+    const protocol = { write: 'SET {key} {value}', read: 'GET {key}', written: 'OK', value: '(.+)' };
+    submit({ model: 'raft', protocol: { ...protocol, written: '.' } });
+    assert.match(textIn((await planOf({ title: 'R', items }, 'a')).withheld ?? '', 'en'), /no "protocol"/);
+    const { program, item } = await planOf({ title: 'R', protocol, items }, 'a');
+    assert.deepEqual(item.tests, ['write-and-read']);
+    assert.equal(program.rules, JSON.stringify({ protocol }));
+  });
+
   it('does not take an executable called node for JavaScript', async () => {
     submit({ model: 'raft', run: ['./node', '{port}'] });
     const expected = missingForNative() === undefined ? 'Linux' : undefined;
