@@ -42,7 +42,7 @@ type Finding = 'value' | 'empty' | 'empty-or-no-route' | 'other' | 'unclear';
 
 const samplesMax = 3;
 /** Enough that a shard rarely lacks them all. */
-const adapterSamplesMax = 6;
+const shardSamplesMax = 6;
 const attemptsMax = 3;
 const pauseMs = 250;
 
@@ -64,12 +64,11 @@ export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly Node
     );
   const proven = nodesWith('value');
   if (proven.length === 0) return [];
-  // Nothing states that each node holds each key. One that has only some may be a shard.
-  const lacking = nodesWith('empty-or-no-route');
-  if (run.profile.isTranslated === true && proven.some((node) => lacking.includes(node))) return [];
+  const [empty, lacking] = [nodesWith('empty'), nodesWith('empty-or-no-route')];
+  if (mayHaveShards(run) && proven.some((node) => empty.includes(node) || lacking.includes(node))) return [];
   const hasProvenRole = (node: NodeId): boolean =>
     proven.some((other) => (other === run.fixedLeader) === (node === run.fixedLeader));
-  const serving = new Set([...proven, ...nodesWith('empty'), ...lacking.filter(hasProvenRole)]);
+  const serving = new Set([...proven, ...empty, ...lacking.filter(hasProvenRole)]);
   const doubtful = answers.filter(
     (one) => !serving.has(one.node) && findingOf(run, one) === 'empty-or-no-route',
   );
@@ -89,15 +88,26 @@ export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly Node
   return run.roster.nodes.filter((node) => serving.has(node));
 }
 
+/**
+ * Whether nothing states that each node holds each key, so that one with only some may be a shard. `init` names these two models
+ * for a program with routes of its own without knowing where it keeps a key.
+ */
+function mayHaveShards({ profile, config }: FinishedRun): boolean {
+  const { model, api } = config.submission?.manifest ?? {};
+  const isMapped = typeof api === 'object' && api.operations?.['read'] !== undefined;
+  return profile.isTranslated === true || (isMapped && (model === 'eventual' || model === 'raft'));
+}
+
 /** The oldest keys, which have had the most time to replicate. */
-function samplesIn({ history, workload, profile }: FinishedRun): readonly Sample[] {
+function samplesIn(run: FinishedRun): readonly Sample[] {
+  const { history, workload, profile } = run;
   const observers = specOfWorkload(workload)?.observers ?? [];
   const lastReads = new Map<string | undefined, Pick<Sample, 'invocation' | 'value'>>();
   for (const { invocation, completion } of operationsOf(history))
     if (completion?.type === 'ok' && observers.includes(invocation.f))
       lastReads.set(invocation.key, { invocation, value: completion.value });
   const found = [...lastReads.values()].filter(({ value }) => value !== null);
-  return found.slice(0, profile.isTranslated === true ? adapterSamplesMax : samplesMax).map((read) => {
+  return found.slice(0, mayHaveShards(run) ? shardSamplesMax : samplesMax).map((read) => {
     const action = workload.action(read.invocation, serviceOf(profile));
     return { ...read, action, request: toWire(profile, action) };
   });

@@ -72,6 +72,17 @@ describe('the replicas behind a proxy', () => {
     assert.deepEqual([replicasIn(done), done.results.valid], [{ compared: [], hidden: all }, true]);
   });
 
+  for (const [name, outcome] of Object.entries({ null: response(200, { value: null }), 'a 404': notFound }))
+    it(`may be shards if one returns ${name} for some keys, unless the model says who holds a key`, () => {
+      const shard = at(['n3'], ({ request }) => (request.path.endsWith('/k0') ? outcome : undefined));
+      const validUnder = (named: string): unknown => {
+        const manifest = { model: named, api: { operations: { read: { path: '/get/{key}' } } } };
+        const changes = { options: { proxy: 'on', reads: 'any' }, submission: { manifest } as never };
+        return alteredRun(model, register, changes, shard).results.valid;
+      };
+      assert.deepEqual([validUnder('eventual'), validUnder('leader-follower')], [true, false]);
+    });
+
   it('may still catch up', () => {
     const lagging = at(['n3'], ({ nowMs }) => (nowMs < limitMs + 2000 ? notFound : undefined));
     assert.equal(run(lagging).results.valid, true);
