@@ -93,7 +93,8 @@ export async function checkConnection(
       steps.push({
         ...step,
         title: message('doctor.stopped', { what: step.title }),
-        isRight: step.result === undefined,
+        // With `routesRequests`, an adapter may rightly have asked another node.
+        isRight: profile.asksGivenNode === false ? undefined : step.result === undefined,
       });
     return {
       steps: steps.map(({ title, exchanges, reading, isRight }) => ({ title, exchanges, reading, isRight })),
@@ -113,13 +114,20 @@ async function whileRunning(ask: Ask, nodes: readonly NodeId[]): Promise<Step[]>
   const readAt = (some: readonly NodeId[]) => () =>
     Promise.all(some.map((node) => ask('read', node, { kind: 'read', key })));
   const writes = await untilSome(isOk, async () => {
-    const attempts: Attempt[] = [];
-    // One at a time, since servers with one thread may deadlock.
-    for (const node of nodes) attempts.push(await ask('write', node, { kind: 'write', key, value: first }));
-    return attempts;
+    const attempts: Promise<Attempt>[] = [];
+    // One at a time, since servers with one thread may deadlock. But the timeouts of nodes that hang must not add up.
+    const overdue = sleep(patienceMs, undefined, { ref: false });
+    for (const node of nodes) {
+      attempts.push(ask('write', node, { kind: 'write', key, value: first }));
+      await Promise.race([attempts.at(-1), overdue]);
+    }
+    return Promise.all(attempts);
   });
   const writer = writes.find(isOk)?.node;
   const reads = await untilSome(shows(first), readAt(nodes), writer === undefined ? 0 : patienceMs);
+  const isSilent = (attempt: Attempt): boolean =>
+    !isOk(attempt) && attempt.exchanges.every(({ received }) => received === '');
+  if ([...writes, ...reads].every(isSilent)) return [...writes, ...reads];
   const reader = reads.find(shows(first))?.node ?? writer ?? nodes[0]!;
   const missing = await ask('missing', reader, { kind: 'read', key: 'neverwritten' });
   const steps = [...writes, ...reads, { ...missing, isRight: missing.result === null }];

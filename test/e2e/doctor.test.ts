@@ -49,6 +49,22 @@ describe('ordeal doctor DIR', function () {
     assert.match(output, /✗ a write at n1: outcome unknown.*\n.*\n +← "OK\\n"/);
   });
 
+  it('goes on past a node that hangs, and lets an adapter that routes requests avoid a stopped one', async () => {
+    const adapter = `
+      let stored = null;
+      const second = Promise.withResolvers();
+      async function write({ number }, { value }) {
+        if (number === 2) second.resolve();
+        await second.promise;
+        stored = value;
+      }
+      const read = (_, { key }) => (key === 'doctor' ? stored : null);
+      export default { routesRequests: true, connect: (node) => node, operations: { write, read } };`;
+    writeFileSync(join(folder(), 'adapter.mjs'), adapter);
+    const output = await doctor(0, { client: 'adapter.mjs', nodes: 2 });
+    assert.match(output, /✓ a write at n1: acknowledged[^]*- a write at n2, which is stopped/);
+  });
+
   it('shows those of a mapping', async () => {
     const operations = {
       write: { method: 'GET', path: '/SET/{key}/{value}', body: null },

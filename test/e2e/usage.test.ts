@@ -53,7 +53,7 @@ describe('bad input', () => {
     ['an unknown guarantee', ['jepsen', '--model', 'raft', '--guarantee', 'linearisable'], /linearizable/],
     ['an unknown bug', ['jepsen', '--model', 'raft', '--bug', 'ack-before-comit'], /ack-before-commit/],
     ['an extra argument', ['jepsen', '--model', 'raft', 'now'], /too many arguments: 'now'/],
-    ['an extra argument of two lines', ['doctor', 'a\nb'], /as in a,b\n\(--help/],
+    ['an extra argument of two lines', ['doctor', '.', 'a\nb'], /as in a,b\n\(--help/],
     ['a list with a space', ['bench', '--compare', 'raft,', 'quorum'], /too many arguments: 'quorum'.*a,b/],
     ['a misspelt jepsen subcommand', ['jepsen', 'lst'], /'lst'.*mean 'list'/],
     ['a value without its flag', ['jepsen', 'raft'], /'raft' is not the value of any flag.*--model raft/],
