@@ -11,6 +11,7 @@ import { ProgramError } from '../../../../harness/contract/exit.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { itLong } from '../../../depth.ts';
+import { textOfPage } from '../../../english.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import * as made from '../plan/measured.ts';
 
@@ -78,7 +79,7 @@ describe('a benchmark of a program in virtual time', function () {
       outcomeText(results, []),
       /^w=3 .* 100 % fresh \(100 %\)$[^]*does not measure a program’s CPU time/m,
     );
-    assert.match(readFileSync(join(folder, 'bench.html'), 'utf8'), /Your program beside the reference/);
+    assert.match(textOfPage(join(folder, 'bench.html')), /Your program beside the reference/);
 
     // The program replicates with POST, and waits as long for that as the reference does.
     assert(

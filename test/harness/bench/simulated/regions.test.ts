@@ -102,7 +102,7 @@ describe('latency by region', () => {
     assert.match(terminal, /3 nodes: n1 in a; n2 in b; n3 in c; none in <i>\./);
     assert.match(terminal, / 30 +9\d\*\n {2}\* no node in this region/);
     const page = renderBench(quorum, {});
-    assert.ok(page.includes('Latency for clients in each region') && page.includes('none in &lt;i>'));
+    assert.ok(page.includes('>Latency for clients in each region') && page.includes('none in &lt;i>'));
   });
 
   it('is absent without regions', async () => {
