@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { Command } from 'commander';
 import { addRunFlags, settingsIn } from '../../../harness/cli/jepsen/flags.ts';
+import { isBadDisk } from '../../../harness/contract/diskTrouble.ts';
 import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import { planRun } from '../../../harness/engine/plan.ts';
 import { campaignOf, withDefaults } from '../../../harness/campaign/campaign.ts';
@@ -10,6 +11,7 @@ import { effectiveOptions } from '../../../harness/campaign/userOptions.ts';
 import { effectiveSettings } from '../../../harness/engine/userSettings.ts';
 import { withBugOptions } from '../../../harness/engine/bugNeeds.ts';
 import { reproLine } from '../../../harness/results/repro.ts';
+import { missingForPowerLoss } from '../../../harness/runtime/power/unplug.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 import { models } from '../../../nodes/index.ts';
 import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
@@ -83,7 +85,12 @@ describe("a planted bug's needs", () => {
     for (const model of models)
       for (const { name: bug, needs = {}, options } of plantableBugs(model)) {
         if (needs.request !== undefined) continue;
-        const { config } = planRun(referenceTarget(effectiveSettings({ model: model.name, bug })));
+        const plan = () => planRun(referenceTarget(effectiveSettings({ model: model.name, bug })));
+        if (isBadDisk(needs.fault ?? '') && missingForPowerLoss().length > 0) {
+          assert.throws(plan, new RegExp(`${needs.fault} cannot be injected`));
+          continue;
+        }
+        const { config } = plan();
         assert.deepEqual(config.options, { ...config.options, ...options }, bug);
         assert.notDeepEqual(model.claim(config.options).guarantees, [], bug);
         for (const [name, value] of Object.entries(config.options))
