@@ -23,8 +23,8 @@ const seeds = seedRange(1, 5);
 const foundMin = 4;
 /** What a run takes beyond its time limit. */
 const overSeconds = 10;
-/** Debian 12's server is too old for it, so a release does not wait for it. */
-const needsNewerServer = 'nats-fsync';
+/** A release does not wait for these. Debian 12's server is too old for the first, and the release set's four hours have no room for the second. */
+const onlyFurther = ['nats-fsync', 'redis-corrupt'];
 
 /** A release needs the bug found once, and the fix to pass once. Further units measure both in five runs. */
 function serverUnits([, file = '', fix = '']: RegExpMatchArray, missing: readonly string[]): readonly Unit[] {
@@ -69,7 +69,7 @@ function serverUnits([, file = '', fix = '']: RegExpMatchArray, missing: readonl
     }),
     unit('passes with its fix (seeds 2 to 5)', seeds.length - 1, () => fixPasses(seeds.slice(1))),
   ];
-  return [...(name === needsNewerServer ? once.map(further) : once), ...often.map(further)];
+  return [...(onlyFurther.includes(name) ? once.map(further) : once), ...often.map(further)];
 }
 
 function exitCodesOf(runs: readonly RealRun[]): string {
