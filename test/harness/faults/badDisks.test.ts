@@ -49,7 +49,12 @@ describe('a log on a failing disk', () => {
 
   const stoppedIn = (): boolean =>
     readFileSync(join(folder(), 'latest/history.jsonl'), 'utf8').includes('"stopped"');
-  const all = 'disk-error,disk-full,corrupt';
+  function scheduleOf(...entries: object[]): string[] {
+    const file = join(folder(), 'schedule.json');
+    writeFileSync(file, JSON.stringify(entries));
+    return ['--schedule', file];
+  }
+
   const tearing = [
     '--faults',
     'disk',
@@ -150,19 +155,25 @@ describe('a log on a failing disk', () => {
   });
 
   it('has no verdict if the fault finds nothing to act on', async () => {
-    const schedule = join(folder(), 'schedule.json');
-    const entry = { fault: 'corrupt', atMs: 1000, durationMs: 300, params: { files: '*.wal' } };
-    writeFileSync(schedule, JSON.stringify([entry]));
-    const { code, said } = await run('sim', 'JavaScript', 'none', '--schedule', schedule, '--seeds', '2');
+    const schedule = scheduleOf({
+      fault: 'corrupt',
+      atMs: 1000,
+      durationMs: 300,
+      params: { files: '*.wal' },
+    });
+    const { code, said } = await run('sim', 'JavaScript', 'none', ...schedule, '--seeds', '2');
     assert.equal(code, 2, said);
     assert.match(said, /corrupt/);
   });
 
   it('keeps the end of its file, even if a schedule says otherwise', async () => {
-    const schedule = join(folder(), 'schedule.json');
-    const entry = { fault: 'corrupt', atMs: 1000, durationMs: 300, params: { how: 'truncate' } };
-    writeFileSync(schedule, JSON.stringify([entry]));
-    const { code, said } = await run('sim', 'JavaScript', 'none', '--schedule', schedule, '--seeds', '2');
+    const schedule = scheduleOf({
+      fault: 'corrupt',
+      atMs: 1000,
+      durationMs: 300,
+      params: { how: 'truncate' },
+    });
+    const { code, said } = await run('sim', 'JavaScript', 'none', ...schedule, '--seeds', '2');
     assert.equal(code, 254, said);
     assert.match(said, /cannot be told from a power loss/);
   });
@@ -182,23 +193,22 @@ describe('a log on a failing disk', () => {
     });
 
     it('passes if it stops', async () => {
-      const { code, said } = await run(
-        'jepsen',
-        'JavaScript',
-        'none',
-        '--faults',
-        all,
-        '--time-limit',
-        '10',
-        '--fault-interval',
-        '2',
+      // Each start rewrites the log in one write, which is spared. So the corruption comes before any restart.
+      const schedule = scheduleOf(
+        { fault: 'corrupt', atMs: 2000, durationMs: 1000 },
+        { fault: 'disk-error', atMs: 5000, durationMs: 4000 },
+        { fault: 'disk-full', atMs: 11_000, durationMs: 4000 },
       );
+      const { code, said } = await run('jepsen', 'JavaScript', 'none', ...schedule, '--time-limit', '15');
       assert.equal(code, 0, said);
       assert.ok(stoppedIn());
     });
 
     it('stops a reference node, and Raft goes on', async () => {
-      const flags = ['--nodes', '3', '--faults', 'corrupt', '--seed', '1', '--out', folder(), ...short];
+      // Damage to any other file, or to the last write, need not stop it.
+      const params = { nodes: ['n1'], files: 'journal', sparesEnd: true };
+      const schedule = scheduleOf({ fault: 'corrupt', atMs: 3000, durationMs: 2000, params });
+      const flags = ['--nodes', '3', ...schedule, '--time-limit', '5', '--seed', '1', '--out', folder()];
       const { code, stdout, stderr } = await runCommand(['jepsen', '--model', 'raft', ...flags]);
       assert.equal(code, 0, stdout + stderr);
       assert.ok(stoppedIn());

@@ -126,8 +126,9 @@ const withCallback =
     return promise;
   };
 
-/** Node fires timers in the order of their times, however busy the machine is. */
-const soon = (promise) => Promise.race([promise, timers.setTimeout(15, 'not yet')]);
+/** On a busy machine Node fires the timers that are due in any order of their delays, but all before the next immediate. */
+const soon = (promise) =>
+  Promise.race([promise, timers.setTimeout(15).then(() => timers.setImmediate('not yet'))]);
 const fires =
   (start, stop) =>
   (...args) => {
