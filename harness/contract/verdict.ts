@@ -13,7 +13,7 @@ export interface Anomaly extends Coded {
   /** A human-readable explanation that names the operations. */
   readonly explanation: string;
   readonly key?: string;
-  /** The longest legal prefix: invocation indices in order, and the state after each. */
+  /** The longest legal prefix, of the key's operations or only of the proof's: invocation indices in order, and the state after each. */
   readonly prefix?: readonly { readonly op: number; readonly state: string }[];
   /** How many earlier steps a long `prefix` leaves out. */
   readonly prefixOmitted?: number;

@@ -17,8 +17,7 @@ const english = {
   event: (index: number, operation: string, client: string) => `event ${index}: ${operation} by ${client}`,
   from: (timeNs: number) => `from ${atSeconds(timeNs)}`,
   span: (fromNs: number, toNs: number) => `${atSeconds(fromNs)} to ${atSeconds(toNs)}`,
-  step: (step: number, state: string) =>
-    `step ${step} of the longest valid order; the state is then ${state}`,
+  step: (step: number, state: string) => `step ${step} of a valid order; the state is then ${state}`,
 };
 
 export const laneWords: ByLanguage<typeof english> = {
@@ -41,6 +40,6 @@ export const laneWords: ByLanguage<typeof english> = {
     event: (index, operation, client) => `evento ${index}: ${operation}, del ${client}`,
     from: (timeNs) => `desde ${atSeconds(timeNs, 'es')}`,
     span: (fromNs, toNs) => `de ${atSeconds(fromNs, 'es')} a ${atSeconds(toNs, 'es')}`,
-    step: (step, state) => `paso ${step} del orden válido más largo; el estado queda en ${state}`,
+    step: (step, state) => `paso ${step} de un orden válido; el estado queda en ${state}`,
   },
 };

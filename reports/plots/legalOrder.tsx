@@ -1,4 +1,4 @@
-/** The longest valid order, drawn through the bars of a lane diagram. */
+/** The valid order that precedes a violation, drawn through the bars of a lane diagram. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { stateText } from '../data/stateText.ts';

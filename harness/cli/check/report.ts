@@ -240,7 +240,7 @@ function describeAnomaly(anomaly: Anomaly, { heldUntil }: Verdict, context: Cont
     ...(shown.length === 0
       ? []
       : [
-          `      ${words.longestOrder} (${sharedWords[language].operations(prefixOmitted + prefix.length)}): ${earlier}${shown.join(', ')}`,
+          `      ${words.validOrder} (${sharedWords[language].operations(prefixOmitted + prefix.length)}): ${earlier}${shown.join(', ')}`,
         ]),
     ...(shown.length > 0 || heldUntil === undefined || heldUntil < 0
       ? []

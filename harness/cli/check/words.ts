@@ -16,7 +16,7 @@ const english = {
   notRequested: 'not requested',
   none: 'none',
   unknownFor: (levels: readonly string[]): string => `unknown for ${listed(levels)}`,
-  longestOrder: 'longest valid order',
+  validOrder: 'a valid order before it',
   validUpTo: 'valid up to op',
   minimal: 'minimal counterexample',
   table: {
@@ -51,7 +51,7 @@ export const checkWords: ByLanguage<typeof english> = {
     notRequested: 'no se pidió',
     none: 'ninguna',
     unknownFor: (levels) => `sin veredicto sobre ${levels.join(', ')}`,
-    longestOrder: 'orden válido más largo',
+    validOrder: 'un orden válido anterior',
     validUpTo: 'válido hasta la op',
     minimal: 'contraejemplo mínimo',
     table: {

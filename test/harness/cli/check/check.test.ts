@@ -44,13 +44,13 @@ describe('npm run check', () => {
     assert.match(stdout, /linearizable is unknown: the check ran out of budget; no result for 1 key: x/);
   });
 
-  it('draws a minimal counterexample, and prints the longest valid order', async () => {
+  it('draws a minimal counterexample, and prints a valid order before the violation', async () => {
     const { stdout } = await check(file('b.jsonl', lines(stale)));
     assert.match(
       stdout,
       new RegExp(
         [
-          'longest valid order \\(2 operations\\): op 0 → 1, op 2 → 2',
+          'a valid order before it \\(2 operations\\): op 0 → 1, op 2 → 2',
           ' {6}minimal counterexample:',
           ' {8}p0 {2}\\|- x: write\\(1\\) -\\| \\|- x: write\\(2\\) -\\| \\|- x: read\\(\\) → 1 -\\|',
         ].join('\\n'),

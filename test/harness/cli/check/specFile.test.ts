@@ -34,7 +34,10 @@ describe('check --spec FILE', () => {
     const spec = fileIn(folder(), 'cell.mjs', `export default ${cell}`);
     const writes = Array.from({ length: 1200 }, (_, value) => `|- write ${value} -|  `).join('');
     const history = fileIn(folder(), 'a.jsonl', lines(parseDrawing(`p0  ${writes}|- read -> 0 -|`).history));
-    assert.match((await check(history, '--spec', spec)).stdout, /longest valid order \(1,200 operations\)/);
+    assert.match(
+      (await check(history, '--spec', spec)).stdout,
+      /a valid order before it \(1,200 operations\)/,
+    );
   });
 
   it('rejects a file that exports something else', async () => {
