@@ -96,6 +96,7 @@ class IntervalReader {
   private readonly open = new Map<string, Draft>();
   /** The crashes whose restart failed, by node. The node stays down until another restart succeeds. */
   private readonly stranded = new Map<string, Draft>();
+  private hasJepsensKill = false;
 
   constructor(endNs: number) {
     this.endNs = endNs;
@@ -104,7 +105,8 @@ class IntervalReader {
   read(op: Op): void {
     const event = decodeFaultEvent(op);
     const fields = fieldsOf(op.value);
-    const { verb, fault } = verbOf(op.f);
+    this.hasJepsensKill ||= op.f === 'kill';
+    const { verb, fault } = verbOf(op.f, this.hasJepsensKill);
     const id = identityOf(fault, fields);
     if (verb !== undefined) this.close(id, op, event);
     if (verb === 'start' && (fault !== awayEvent || nodesIn(fields).length > 0))
@@ -190,7 +192,14 @@ function takesDown(fault: string): boolean {
   return fault === heldDown || losesMemory(fault);
 }
 
-function verbOf(f: string): { readonly verb?: 'start' | 'stop'; readonly fault: string } {
+function verbOf(
+  f: string,
+  hasJepsensKill: boolean,
+): { readonly verb?: 'start' | 'stop'; readonly fault: string } {
+  // As in jepsen.nemesis.combined, where `start` starts the nodes that were killed.
+  if (f === 'kill' || f === 'pause' || f === 'partition') return { verb: 'start', fault: f };
+  if (f === 'resume') return { verb: 'stop', fault: 'pause' };
+  if (f === 'start' && hasJepsensKill) return { verb: 'stop', fault: 'kill' };
   // Jepsen's simple nemeses record only `start` and `stop`.
   const [, verb, fault = 'nemesis'] = /^(start|stop)(?:-(.+))?$/su.exec(f) ?? [];
   if (verb !== undefined) return { verb: verb === 'start' ? 'start' : 'stop', fault };

@@ -23,6 +23,15 @@ describe('the intervals of faults', () => {
     return kill.nodes.map((node) => forNode(crash, node).toNs);
   };
 
+  it("are read from Jepsen's names too, where a start after a kill ends it", () => {
+    const names = ['kill', 'pause', 'start', 'start', 'resume', 'partition'];
+    const intervals = intervalsOf(...names.map((f, at): [number, string, Json] => [10 * at, f, null]));
+    assert.deepEqual(
+      intervals.map(({ fault, fromNs, toNs }) => `${fault} ${fromNs}–${toNs}`),
+      ['kill 0–20', 'pause 10–40', 'partition 50–100'],
+    );
+  });
+
   it('keep only the node down whose restart is slow or fails', () => {
     assert.deepEqual(backOf([20, 'stop-kill', kill], [30, 'node-ready', { node: 'n2' }]), [20, 30]);
     const notReady = { node: 'n2', ...failed };
