@@ -29,6 +29,8 @@ const packages = {
   pasta: 'passt',
   prlimit: 'util-linux',
   taskset: 'util-linux',
+  chromium: 'chromium',
+  'firefox-esr': 'firefox-esr',
 } as const;
 
 /** The program with its install command if it is missing; otherwise empty. */
