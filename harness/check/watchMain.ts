@@ -14,7 +14,8 @@ let statuses: StatusCheck | undefined;
 function breaksInvariant({ config, description, statusFolder }: WatchTask): boolean {
   const model = modelNamed(config.model);
   if (statusFolder === undefined || model === undefined) return false;
-  statuses ??= new StatusCheck({ folder: statusFolder, model, fronts: description.roster.fronts });
+  const { nodes, fronts } = description.roster;
+  statuses ??= new StatusCheck({ folder: statusFolder, model, nodes, fronts });
   return statuses.advance(Infinity);
 }
 

@@ -2,12 +2,16 @@
 import type { NodeId } from '../base/ids.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { Phrase } from '../contract/messages/index.ts';
+import type { Roster } from '../contract/roster.ts';
 
-function observersOf({ invariants }: NodeModel): readonly {
+function observersOf(
+  { invariants }: NodeModel,
+  nodes: readonly NodeId[],
+): readonly {
   readonly name: string;
   readonly observe: ReturnType<NodeModel['invariants'][number]['observer']>;
 }[] {
-  return invariants.map((invariant) => ({ name: invariant.name, observe: invariant.observer() }));
+  return invariants.map((invariant) => ({ name: invariant.name, observe: invariant.observer(nodes) }));
 }
 
 /** Passes a released status to every invariant, and returns the first violation. Cost: O(change). */
@@ -18,9 +22,12 @@ export type InvariantWatch = (
 ) => { readonly name: string; readonly explanation: Phrase } | null;
 
 /** Proxies in front of a cluster have their own invariants. */
-export function watchInvariants(model: NodeModel, fronts: readonly NodeId[] = []): InvariantWatch {
-  const ofNodes = observersOf(model);
-  const ofFronts = model.front === undefined ? [] : observersOf(model.front.model);
+export function watchInvariants(
+  model: NodeModel,
+  { nodes, fronts }: Pick<Roster, 'nodes' | 'fronts'>,
+): InvariantWatch {
+  const ofNodes = observersOf(model, nodes);
+  const ofFronts = model.front === undefined ? [] : observersOf(model.front.model, nodes);
   return (node, incarnation, status) => {
     const released = { node, incarnation, status };
     for (const { name, observe } of fronts.includes(node) ? ofFronts : ofNodes) {

@@ -269,7 +269,7 @@ class Monitor implements ClusterObserver {
   ) {
     this.model = model;
     this.fronts = rosterOf(model, options, nodes.length).fronts;
-    this.watch = isUnmonitored ? null : watchInvariants(model, this.fronts);
+    this.watch = isUnmonitored ? null : watchInvariants(model, { nodes, fronts: this.fronts });
     this.simulation = simulation;
     this.trace = trace;
     this.onStatus = onStatus;

@@ -28,7 +28,7 @@ function nameOf(key: string): string {
 }
 
 /** `2+0+1`, `P[2,0]-N[0,1]`, `{1,2}`, or a register's siblings as `1|2`. */
-function contentText(type: AnyType, state: State, size: number): string {
+export function contentText(type: AnyType, state: State, size: number): string {
   // In what a read returns, a node's increments and decrements cancel out.
   if (type.name === 'pn-counter' && 'decrements' in state)
     return `P[${padded(state.values, size).join()}]-N[${padded(state.decrements, size).join()}]`;

@@ -4,14 +4,11 @@ import { message, phrase, type Phrase } from '../../harness/contract/messages/fo
 import type { Invariant } from '../kernel/model.ts';
 import type { BoundedCounterState } from './boundedCounter.ts';
 import { type AnyType, dataTypeNamed, type State } from './dataTypes.ts';
+import { contentText } from './display.ts';
 import type { Dotted } from './dotted.ts';
 import type { LwwState } from './lwwRegister.ts';
 import type { CrdtProtocol, Entries } from './messages.ts';
 import { netOf } from './pnCounter.ts';
-
-function describeRegression(node: NodeId, key: string, old: State, now: State): Phrase {
-  return message('state-shrank', { node, before: describeState(key, old), now: describeState(key, now) });
-}
 
 function stampsOf({ name }: AnyType, state: State): readonly (readonly [stamp: string, value: string])[] {
   if (name === 'or-set' || name === 'mv-register')
@@ -52,8 +49,11 @@ function missingAt(
   return null;
 }
 
-function describeState(key: string, state: State): Phrase {
-  return phrase`${key === '' ? message('the-counter') : key} = ${JSON.stringify(state)}`;
+/** A counter is written as on its node. Other states are written whole, since their display omits tombstones. */
+function describeState(key: string, state: State, type: AnyType, nodes: readonly NodeId[]): Phrase {
+  const isCounter = type.name === 'g-counter' || type.name === 'pn-counter';
+  const text = isCounter ? contentText(type, state, nodes.length) : JSON.stringify(state);
+  return phrase`${key === '' ? message('the-counter') : key} = ${text}`;
 }
 
 export const invariants: readonly Invariant<CrdtProtocol>[] = [
@@ -61,18 +61,24 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
     name: 'states-inflate',
     source: 'Shapiro et al. 2011, §2.2 (monotonic semilattice)',
     meaning: "a replica's state only grows, even across restarts",
-    observer: () => {
+    observer: (nodes) => {
       const held = new Map<NodeId, Map<string, State>>();
       return ({ node, status: { dataType, changed, isFirst } }) => {
         const type = dataTypeNamed(dataType);
         const before = held.get(node) ?? new Map<string, State>();
         held.set(node, before);
         const now = new Map(changed);
+        const shrank = (key: string, old: State, state: State): Phrase =>
+          message('state-shrank', {
+            node,
+            before: describeState(key, old, type, nodes),
+            now: describeState(key, state, type, nodes),
+          });
         for (const [key, old] of isFirst ? before : [])
-          if (!now.has(key)) return describeRegression(node, key, old, type.bottom);
+          if (!now.has(key)) return shrank(key, old, type.bottom);
         for (const [key, state] of now) {
           const old = before.get(key) ?? type.bottom;
-          if (type.merge(state, old) !== state) return describeRegression(node, key, old, state);
+          if (type.merge(state, old) !== state) return shrank(key, old, state);
           before.set(key, state);
         }
         return null;
@@ -83,7 +89,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
     name: 'merges-invent-nothing',
     source: 'Shapiro et al. 2011, §2.2 (merge is the least upper bound)',
     meaning: 'a merged state never exceeds the join of all earlier states',
-    observer: () => {
+    observer: (nodes) => {
       const known = new Map<string, State>();
       return ({ node, status: { dataType, changed, isFirst, isOwn } }) => {
         const type = dataTypeNamed(dataType);
@@ -94,8 +100,8 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           if (joined !== all && !isFirst && !isOwn)
             return message('merge-invented', {
               node,
-              state: describeState(key, state),
-              all: describeState(key, all),
+              state: describeState(key, state, type, nodes),
+              all: describeState(key, all, type, nodes),
             });
           known.set(key, joined);
         }
@@ -129,7 +135,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
     source: 'Balegas et al. 2015, §3.2',
     meaning: 'the total of a bounded counter over all replicas never goes below zero',
     isTestedBy: ({ status }) => status.dataType === 'bounded-counter',
-    observer: () => {
+    observer: (nodes) => {
       const known = new Map<string, State>();
       return ({ node, status: { dataType, changed } }) => {
         if (dataType !== 'bounded-counter') return null;
@@ -138,7 +144,8 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           const all = type.merge(known.get(key) ?? type.bottom, state);
           known.set(key, all);
           const left = netOf(all as BoundedCounterState);
-          if (left < 0) return message('below-zero', { node, left, state: describeState(key, all) });
+          if (left < 0)
+            return message('below-zero', { node, left, state: describeState(key, all, type, nodes) });
         }
         return null;
       };
@@ -149,7 +156,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
     source: 'Almeida et al. 2018, §6, algorithm 2 (acknowledgements)',
     meaning: 'a replica discards a delta only after the peer has received that delta',
     isTestedBy: ({ status }) => status.kept.length > 0,
-    observer: () => {
+    observer: (nodes) => {
       const held = new Map<NodeId, Map<string, State>>();
       const changeLogs = new Map<NodeId, ChangeLog>();
       return ({ node, status: { dataType, changed, changes, kept, isFirst } }) => {
@@ -165,7 +172,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
         for (const [peer, through] of kept) {
           const missing = missingAt(type, held.get(peer), all, peer, through);
           if (missing !== null)
-            return message('delta-discarded', { node, peer, state: describeState(...missing) });
+            return message('delta-discarded', { node, peer, state: describeState(...missing, type, nodes) });
         }
         return null;
       };

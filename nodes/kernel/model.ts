@@ -64,7 +64,8 @@ export interface Invariant<P extends Protocol> {
   /** Paper and section. */
   readonly source: string;
   readonly meaning: string;
-  observer(): (released: Released<P['status']>) => Phrase | null;
+  /** `nodes` are the replicas, so that a vector can be written as the displays write it. */
+  observer(nodes: readonly NodeId[]): (released: Released<P['status']>) => Phrase | null;
   /** Whether a status could have broken it. `previous` is the same node's, or `released` if there is none. Default: true. */
   isTestedBy?(released: Released<P['status']>, previous: Released<P['status']>): boolean;
 }

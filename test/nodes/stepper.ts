@@ -58,15 +58,15 @@ export class ModelStepper<P extends Protocol> {
   constructor(model: NodeModel<P>, size: number, setup: Setup = {}) {
     this.model = model;
     this.setup = setup;
+    this.nodes = Array.from({ length: size }, (_, at) => nodeId(at + 1));
     this.observers = model.invariants.map(({ name, ...invariant }) => {
-      const observe = invariant.observer();
+      const observe = invariant.observer(this.nodes);
       return (released) => {
         const violation = observe(released);
         return violation === null ? null : `${name}: ${english(violation)}`;
       };
     });
     const joining = Array.from({ length: setup.joining ?? 0 }, (_, at) => nodeId(size + at + 1));
-    this.nodes = Array.from({ length: size }, (_, at) => nodeId(at + 1));
     for (const node of [...this.nodes, ...joining]) {
       this.members.set(node, { core: null, incarnation: 0, journal: [], timers: new Map(), wallOffsetMs: 0 });
       if (setup.late?.includes(node) !== true) this.start(node);

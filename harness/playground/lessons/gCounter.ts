@@ -46,8 +46,8 @@ export const gCounter: ScriptedLesson = {
 
     if (!isFixed) {
       stage.say(
-        'n2 sends `2+1` back. n1 merges by adding, so it counts its own increments again and gets `4+1` (`{"values":[4,1]}` in the verdict). That makes 5, from only three increments.',
-        'n2 envía `2+1` de vuelta. n1 fusiona sumando, así que cuenta otra vez sus propios incrementos y obtiene `4+1` (`{"values":[4,1]}` en el veredicto). El total es 5, cuando solo hubo tres incrementos.',
+        'n2 sends `2+1` back. n1 merges by adding, so it counts its own increments again and gets `4+1`. That makes 5, from only three increments.',
+        'n2 envía `2+1` de vuelta. n1 fusiona sumando, así que cuenta otra vez sus propios incrementos y obtiene `4+1`. El total es 5, cuando solo hubo tres incrementos.',
       );
       return stage.violate('merges-invent-nothing');
     }

@@ -46,8 +46,8 @@ export const vectorClocks: ScriptedLesson = {
 
     if (!isFixed) {
       stage.say(
-        'The link heals, and the replicas sync. n2 takes the value 2, but leaves its own clock on it: `[1,1]`, or `{1:1,2:1}` in the verdict. It has lost the 3, although no later write replaced it.',
-        'El enlace se recupera y las réplicas se sincronizan. n2 adopta el valor 2, pero le deja su propio reloj: `[1,1]`, o `{1:1,2:1}` en el veredicto. Ha perdido el 3 sin que lo haya sustituido una escritura posterior.',
+        'The link heals, and the replicas sync. n2 takes the value 2, but leaves its own clock on it: `[1,1]`. It has lost the 3, although no later write replaced it.',
+        'El enlace se recupera y las réplicas se sincronizan. n2 adopta el valor 2, pero le deja su propio reloj: `[1,1]`. Ha perdido el 3 sin que lo haya sustituido una escritura posterior.',
       );
       stage.heal();
       return stage.violate('nothing-forgotten');

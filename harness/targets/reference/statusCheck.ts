@@ -9,6 +9,7 @@ import { StatusReader, type NodeLine } from './statusReader.ts';
 export interface RecordedStatuses {
   readonly folder: string;
   readonly model: NodeModel;
+  readonly nodes: readonly NodeId[];
   readonly fronts: readonly NodeId[];
 }
 
@@ -37,7 +38,7 @@ export class StatusCheck implements InvariantCheck {
     this.folder = recorded.folder;
     this.recorded = recorded;
     this.reader = new StatusReader(recorded.folder);
-    this.watch = watchInvariants(recorded.model, recorded.fronts);
+    this.watch = watchInvariants(recorded.model, recorded);
   }
 
   advance(limitMs: number): boolean {

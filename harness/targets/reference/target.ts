@@ -70,14 +70,14 @@ async function startRecording(
   context: StartContext,
 ): Promise<RunningSystem> {
   const folder = resolve(context.folder, 'statuses');
-  const { fronts } = rosterOf(model, config.options, config.nodes);
+  const { nodes, fronts } = rosterOf(model, config.options, config.nodes);
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
   try {
     createStatusFolder(folder);
     const system = await start(model, config, context, folder);
     return {
       ...system,
-      invariantCheck: new StatusCheck({ folder, model, fronts }),
+      invariantCheck: new StatusCheck({ folder, model, nodes, fronts }),
       close: () => system.close().finally(remove),
     };
   } catch (error) {

@@ -42,10 +42,10 @@ const expectations: Readonly<Record<string, Expected>> = {
     fix: ['readRepair=off', 'readRepair=sync'],
   },
   'vector-clocks': {
-    reason: /^nothing-forgotten: n2 lost x = 3 (\{.*\}); it now has x = 2 \1/,
+    reason: /^nothing-forgotten: n2 lost x = 3 \[1,1\]; it now has x = 2 \[1,1\]/,
     fix: ['merge-keeps-local-clock'],
   },
-  'g-counter': { reason: /^merges-invent-nothing: n1 has .*\[4,1\].* only .*\[2,1\]/, fix: ['merge-adds'] },
+  'g-counter': { reason: /^merges-invent-nothing: n1 has .* = 4\+1.* only .* = 2\+1/, fix: ['merge-adds'] },
   'async-failover': {
     cause: /^the node that took over as leader/,
     reason: /^no-lost-writes: .*read of x at n2 .* returned 1, but write 2 on x at n1/,
@@ -87,9 +87,9 @@ describe('the lessons', () => {
     );
   });
 
-  it("quote the verdict's notation where it differs from the picture's", () => {
+  it('write clocks and counters as the verdict does', () => {
     for (const lesson of ['vector-clocks', 'g-counter'].map(brokenLesson)) {
-      const quoted = lesson.steps.at(-1)?.text.en.match(/`(\{.*?)`/)?.[1] ?? assert.fail('no quotation');
+      const quoted = lesson.steps.at(-1)?.text.en.match(/.*`(.+?)`/)?.[1] ?? assert.fail('no quotation');
       assert.ok(played(lesson).verdict.results.reasons[0]?.includes(quoted), quoted);
     }
   });

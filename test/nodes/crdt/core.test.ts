@@ -232,7 +232,7 @@ describe('the invariants of crdt', () => {
   ) {
     const invariant = invariants.find((candidate) => candidate.name === name);
     assert(invariant !== undefined);
-    const observe = invariant.observer();
+    const observe = invariant.observer([n1, n2]);
     return released.map(([node, state, isOwn = true]) => {
       const status: Status = {
         dataType,

@@ -186,7 +186,7 @@ class Knowledge {
 
   constructor(type: AnyType, cores: Cores) {
     this.type = type;
-    const observers = invariants.map((invariant) => invariant.observer());
+    const observers = invariants.map((invariant) => invariant.observer([n1, n2]));
     cores.watch = (node, status) => {
       for (const observe of observers) assert.equal(observe({ node, incarnation: 1, status }), null);
       this.learn(node, status.changed);
@@ -252,7 +252,7 @@ describe('the invariant kept-is-there', () => {
     const invariant = invariants.find(({ name }) => name === 'kept-is-there');
     assert(invariant !== undefined);
     const violationsOf = (n2Has: number, kept: number): (string | null)[] => {
-      const observe = invariant.observer();
+      const observe = invariant.observer([n1, n2]);
       const base = { dataType: 'g-counter', objects: 1, waiting: 0, isFirst: false, isOwn: true };
       const counted = (count: number): Entries => (count === 0 ? [] : [['k', { values: [count] }]]);
       const released = [

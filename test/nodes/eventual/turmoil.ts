@@ -72,7 +72,7 @@ export class Turmoil {
     this.strangers = strangers;
     const { prng, scheduler } = this;
     this.network = networkOf(prng);
-    const watch = watchInvariants(model);
+    const watch = watchInvariants(model, { nodes, fronts: [] });
     const randomOptions = {
       resolve: prng.pick(['lww', 'siblings']),
       sync: strangers ? 'full' : prng.pick(['full', 'digest']),

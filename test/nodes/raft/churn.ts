@@ -39,7 +39,7 @@ export class Churn {
     const size = prng.pick([1, 2, 3, 3, 4, 5]);
     this.nodes = Array.from({ length: size + prng.int(1, 3) }, (_, at) => nodeId(at + 1));
     this.network = networkOf(prng);
-    const watch = watchInvariants(model);
+    const watch = watchInvariants(model, { nodes: this.nodes, fronts: [] });
     const setup = {
       model,
       nodes: this.nodes.slice(0, size),

@@ -47,7 +47,7 @@ describe('the statuses that reference nodes record', () => {
         logs.get(life)!.add(status);
       },
     });
-    return { expected, ...new StatusCheck({ folder, model, fronts }).findings(0) };
+    return { expected, ...new StatusCheck({ folder, model, nodes, fronts }).findings(0) };
   }
 
   const forgetful = [
@@ -84,7 +84,7 @@ describe('the statuses that reference nodes record', () => {
     const model = models.find(({ name }) => name === 'quorum')!;
     const stored = { type: 'stored', key: 'x', timestamp: [1, 1] };
     const broken = (): string | undefined =>
-      new StatusCheck({ folder, model, fronts: [] }).findings(0).failure?.kind;
+      new StatusCheck({ folder, model, nodes: [], fronts: [] }).findings(0).failure?.kind;
     function live(number: number, incarnation: number, changes: readonly object[], bytesMax = 1000): void {
       new StatusLog({ folder, node: nodeId(number), incarnation, codec: undefined, bytesMax }).add({
         changes,
@@ -99,7 +99,7 @@ describe('the statuses that reference nodes record', () => {
     });
 
     it('can be checked in slices, while a line is being written', () => {
-      const check = new StatusCheck({ folder, model, fronts: [] });
+      const check = new StatusCheck({ folder, model, nodes: [], fronts: [] });
       const file = join(folder, 'n1');
       live(1, 2, []);
       const bytes = readFileSync(file);
@@ -122,7 +122,7 @@ describe('the statuses that reference nodes record', () => {
       live(1, 1, []);
       live(1, 2, []);
       assert.equal(broken(), undefined);
-      const { warnings } = new StatusCheck({ folder, model, fronts: [] }).findings(0);
+      const { warnings } = new StatusCheck({ folder, model, nodes: [], fronts: [] }).findings(0);
       assert.match(JSON.stringify(warnings), /model-invariants-ended/);
     });
 
@@ -130,7 +130,7 @@ describe('the statuses that reference nodes record', () => {
       live(2, 1, [], 0);
       live(1, 2, []);
       assert.equal(broken(), undefined);
-      assert.equal(new StatusCheck({ folder, model, fronts: [] }).findings(0).warnings.length, 1);
+      assert.equal(new StatusCheck({ folder, model, nodes: [], fronts: [] }).findings(0).warnings.length, 1);
     });
 
     it('prove nothing if some line could not be written', () => {

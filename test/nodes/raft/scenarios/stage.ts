@@ -41,7 +41,7 @@ export class Stage {
   private readonly hosts = new Map<NodeId, SimHost>();
   private readonly waiting: Envelope[] = [];
   private readonly cuts = new Set<string>();
-  private readonly watch = watchInvariants(raft as unknown as NodeModel);
+  private readonly watch = watchInvariants(raft as unknown as NodeModel, { nodes: [], fronts: [] });
   /** The last reported role of each node, to detect changes. */
   private readonly shown = new Map<NodeId, string>();
   private isRunning = false;
