@@ -8,6 +8,7 @@ import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { FoundAnomaly } from './anomalies.ts';
 import { appendsDisplaced, disputedElementIn, type DisputedElement } from './disputedElement.ts';
+import { isBefore, isRead, observationOf } from '../story/observations.ts';
 import { lastWriteBefore } from '../story/registers.ts';
 import { observationsOf } from '../story/witness.ts';
 import type { HistoryView, TimedOperation } from './view.ts';
@@ -177,9 +178,30 @@ export function lostWriteOf(
   return write === undefined || sameValue(write.value, read.value) ? undefined : write.operation;
 }
 
-export function including(operation: TimedOperation | undefined, window: ViolationWindow): ViolationWindow {
-  if (operation === undefined || window.shown.includes(operation)) return window;
-  const shown = [...window.shown, operation].sort((a, b) => a.index - b.index);
+/** If the text blames another node than the one that was read: its own last read before that. */
+function peerReadOf(
+  { operations }: HistoryView,
+  { anomaly, diagnosis: { witness } }: FoundAnomaly,
+): TimedOperation | undefined {
+  if (witness.kind !== 'outcome' || witness.peer === undefined) return undefined;
+  return operations.findLast(
+    (one) =>
+      isRead(one) &&
+      one.operation.invocation.key === anomaly.key &&
+      observationOf(one).node === witness.peer &&
+      isBefore(one, witness.request.operation),
+  );
+}
+
+/** Adds the operations that the text relies on, and the proof does not. */
+export function withMentioned(
+  view: HistoryView,
+  found: FoundAnomaly,
+  window: ViolationWindow,
+): ViolationWindow {
+  const mentioned = [lostWriteOf(view, found), peerReadOf(view, found)].filter((one) => one !== undefined);
+  const shown = [...new Set([...window.shown, ...mentioned])].sort((a, b) => a.index - b.index);
+  if (shown.length === window.shown.length) return window;
   return { ...window, shown, ofKey: Math.max(window.ofKey, shown.length) };
 }
 

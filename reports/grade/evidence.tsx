@@ -9,7 +9,7 @@ import { anomaliesOf, type FoundAnomaly } from '../data/anomalies.ts';
 import { valueInWords } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { viewOf, type ReportView } from '../data/view.ts';
-import { including, lostWriteOf, minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
+import { lostWriteOf, minimalWindowOf, violationWindowOf, withMentioned } from '../data/violationWindow.ts';
 import { fittingEnd, SwimLanes } from '../plots/swimLanes.tsx';
 import type { Witness } from '../story/witness.ts';
 import type { GradeWords } from './words.ts';
@@ -50,7 +50,7 @@ export function Picture({
   // The read alone would not show what it lacks.
   const needsSurroundings = found.anomaly.kind === 'not-repaired' && lostWrite === undefined;
   const minimal = needsSurroundings ? undefined : minimalWindowOf(found);
-  const whole = including(lostWrite, minimal ?? violationWindowOf(view, found));
+  const whole = withMentioned(view, found, minimal ?? violationWindowOf(view, found));
   // This page's script does not scroll to the last request.
   const window = isAssertion(found.anomaly) ? fittingEnd({ view, found, window: whole }) : whole;
   if (window.shown.length === 0) return null;

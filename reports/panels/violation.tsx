@@ -9,11 +9,10 @@ import { paragraphs, visible } from '../data/text.ts';
 import { withRoles, type HistoryView } from '../data/view.ts';
 import {
   culpritIn,
-  including,
   isMutual,
-  lostWriteOf,
   minimalWindowOf,
   violationWindowOf,
+  withMentioned,
 } from '../data/violationWindow.ts';
 import { linkTo } from '../explorer/filter.ts';
 import { useLanguage, useWords } from '../page/language.ts';
@@ -156,7 +155,7 @@ function Diagram({
 }: ViolationProps & { readonly Heading: 'h2' | 'h4' }): JSX.Element {
   const words = useWords(texts);
   const minimal = minimalWindowOf(found);
-  const window = including(lostWriteOf(view, found), minimal ?? violationWindowOf(view, found));
+  const window = withMentioned(view, found, minimal ?? violationWindowOf(view, found));
   const { shown, ofKey } = window;
   if (shown.length === 0) return <p class="note">{words.absent}</p>;
   const { key } = found.anomaly;

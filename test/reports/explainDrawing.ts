@@ -8,7 +8,7 @@ import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import type { SimTrace } from '../../harness/contract/trace.ts';
 import { anomaliesOf, type FoundAnomaly } from '../../reports/data/anomalies.ts';
 import type { Band } from '../../reports/data/bands.ts';
-import { viewOf } from '../../reports/data/view.ts';
+import { viewOf, type HistoryView } from '../../reports/data/view.ts';
 import { violationWindowOf } from '../../reports/data/violationWindow.ts';
 import type { Checked } from '../../reports/story/context.ts';
 import { en } from '../../reports/story/en.ts';
@@ -45,6 +45,7 @@ export interface Scenario {
 interface Explained extends Explanation {
   readonly cause: string | undefined;
   readonly found: FoundAnomaly;
+  readonly view: HistoryView;
   /** The node of the operation that the diagram marks as wrong. */
   readonly marked: string | undefined;
 }
@@ -106,7 +107,7 @@ export function explain(drawing: string, scenario: Scenario = {}): Explained {
   });
   assert.ok(explanation);
   const marked = violationWindowOf(view, found).culprit?.operation.invocation.node;
-  return { ...explanation, cause: found.diagnosis.cause, found, marked };
+  return { ...explanation, cause: found.diagnosis.cause, found, view, marked };
 }
 
 export function brief(

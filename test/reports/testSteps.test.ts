@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { message } from '../../harness/contract/messages/index.ts';
 import { requestLevel } from '../../harness/directed/requestLevel.ts';
 import type { Band } from '../../reports/data/bands.ts';
+import { minimalWindowOf, withMentioned } from '../../reports/data/violationWindow.ts';
 import { es } from '../../reports/story/es.ts';
 import { band, explain, type Scenario } from './explainDrawing.ts';
 
@@ -28,6 +29,16 @@ describe('the explanation of a write that was not handed off', () => {
     assert.match(
       explain(drawing, { ...scenario, bands: bands.slice(1) }).what,
       /^A node still did not have write 1/,
+    );
+  });
+
+  it("draws that node's own read too", () => {
+    const withRead = `${drawing}  p2@n1                                      |- x: read -> null -|`;
+    const { view, found } = explain(withRead, { ...scenario, proof: [3], minimal: [3] });
+    const { shown } = withMentioned(view, found, minimalWindowOf(found)!);
+    assert.deepEqual(
+      shown.map(({ operation: { invocation } }) => `${invocation.f} ${invocation.node}`),
+      ['write n2', 'read n1', 'read n3'],
     );
   });
 
