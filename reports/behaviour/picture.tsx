@@ -6,7 +6,7 @@ import type { Language } from '../../harness/contract/language.ts';
 import { unionOfSpans, type Span } from '../../harness/faults/intervals.ts';
 import { faultName } from '../data/faultNames.ts';
 import { atSeconds, count, decimal, duration } from '../data/format.ts';
-import { visible } from '../data/text.ts';
+import { truncated, visible } from '../data/text.ts';
 import type { Turn } from '../data/turns.ts';
 import { isShortRun, type HistoryView } from '../data/view.ts';
 import { useLanguage, useWords } from '../page/language.ts';
@@ -19,6 +19,8 @@ import { behaviourWords } from './words.ts';
 
 /** The table has the rarer kinds. */
 const kindsMax = 6;
+/** Each bar's tooltip has its own name. */
+const otherNamesLengthMax = 32;
 /** Operations that end closer together than this share of the run, or than an outage lasts, are drawn as one bar. */
 const resolution = 1 / 100;
 /** A smaller drift is normal between any two reads, and must not fill its track. */
@@ -237,13 +239,14 @@ function keyOf(
 ): readonly (readonly [string, string])[] {
   const words = behaviourWords[language];
   const roles = new Set(lanes.flatMap(({ periods }) => periods.map(({ role }) => role)));
+  const otherNames = [...new Set(others.map(({ fault }) => faultName(fault, language)))];
   const entries = [
     [lanes.some(({ led }) => led.length > 0), 'leader', words.seenLeading],
     ...(['leader', 'candidate', 'follower', 'running', 'down', 'paused'] as const).map(
       (role) => [roles.has(role), role, words[role]] as const,
     ),
     [lanes.some(({ cutOff }) => cutOff.length > 0), 'cut-off', words.cutOff],
-    [others.length > 0, 'other', words.otherFault],
+    [others.length > 0, 'other', truncated(otherNames.join(', '), otherNamesLengthMax)],
     ...(drift ? [[true, 'drift', words.drift[drift.unit](count(drift.greatest, language))] as const] : []),
     [true, 'served', words.served],
     [service.some(({ outages }) => outages.length > 0), 'outage', words.outage],

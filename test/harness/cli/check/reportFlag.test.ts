@@ -18,6 +18,12 @@ describe('check --report', () => {
     );
   });
 
+  it("names the history's partition in the legend of its picture", async () => {
+    const page = join(folder(), 'report.html');
+    await check(sample, '--report', page);
+    assert.match(readFileSync(page, 'utf8'), /<svg class="other"[^]{0,120}<\/svg>partition</);
+  });
+
   it('ends a full verdict with the path of the page', async () => {
     const page = join(folder(), 'named.html');
     assert.ok((await check(sample, '--report', page)).stdout.endsWith(`\nreport  ${page}\n`));
