@@ -8,6 +8,7 @@ import { compileFunction } from 'node:vm';
 import { Worker } from 'node:worker_threads';
 import type { BuildOptions, Metafile } from 'esbuild';
 import { scopeOf } from '../../runtime/sandbox/packageScope.ts';
+import { withoutWarnings } from '../experimental.ts';
 import { Unsupported } from '../machine.ts';
 
 /** Node adds no `.ts`. It comes last, so that `startError` can say what is wrong with an import that needs it. */
@@ -45,14 +46,7 @@ function declaredTypeOf(path: string): string | undefined {
 }
 
 function withoutTypes(text: string): string {
-  // Node warns that the function is experimental, which is nothing that a user could act on.
-  const { emitWarning } = process as { emitWarning: typeof process.emitWarning };
-  process.emitWarning = () => undefined;
-  try {
-    return stripTypeScriptTypes(text);
-  } finally {
-    process.emitWarning = emitWarning;
-  }
+  return withoutWarnings(() => stripTypeScriptTypes(text));
 }
 
 /** Node gives `module.exports` as the default export, whether or not it has `__esModule`. No line moves. */

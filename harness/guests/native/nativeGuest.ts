@@ -6,7 +6,7 @@ import { makeRunnable } from '../../runtime/process/makeRunnable.ts';
 import { Alarm } from '../alarm.ts';
 import { Unsupported, type Guest, type Machine, type OutputStream, type Switching } from '../machine.ts';
 import type { Peek } from '../nodeFolders.ts';
-import { holdCpu, releaseCpu } from './affinity.ts';
+import { holdCpu, releaseCpu } from '../affinity.ts';
 import { dispatch } from './calls/index.ts';
 import { crashOf } from './crashes/crashOf.ts';
 import { GdbDebugger } from './debugger/gdbDebugger.ts';

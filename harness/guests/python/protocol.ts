@@ -49,6 +49,7 @@ export interface LifeSettings {
   readonly seed: number;
   readonly pid: number;
   readonly hostname: string;
+  readonly cpu: number | null;
   readonly preempts: boolean;
   readonly hasFreeOutput: boolean;
   readonly tracesLines: boolean;

@@ -1,6 +1,7 @@
 /** One life of a Python node. Each event is a step: the process runs until all its threads wait, while this one blocks. */
 import { dirname } from 'node:path';
 import { message } from '../../contract/messages/index.ts';
+import { holdCpu, releaseCpu } from '../affinity.ts';
 import { Alarm } from '../alarm.ts';
 import { explanationMax, type EffectHandlers, type Message } from '../effects.ts';
 import { Unsupported, type Guest, type Machine, type OutputStream, type Switching } from '../machine.ts';
@@ -49,6 +50,7 @@ export class PythonGuest implements Guest {
     const paths = this.process.start();
     if (paths === undefined) return;
     this.paths = paths;
+    const cpu = holdCpu();
     // Python knows which of its ports are taken, but not which one is picked for port 0.
     const onTaken = (): never => machine.unsupported(message('ephemeral-port').text);
     this.socketCalls = socketEffects(machine, (event) => this.step(event), onTaken);
@@ -74,6 +76,7 @@ export class PythonGuest implements Guest {
     const own = Object.entries({ HOME: dataDirectory, ...machine.env });
     const settings: LifeSettings = {
       ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
+      cpu,
       preempts: machine.preempts,
       hasFreeOutput: machine.hasFreeOutput === true,
       tracesLines: machine.tracesLines,
@@ -111,6 +114,7 @@ export class PythonGuest implements Guest {
   }
 
   ended(): void {
+    if (this.paths !== undefined) releaseCpu();
     this.paths = undefined;
     this.process.end();
   }

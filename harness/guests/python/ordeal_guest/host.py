@@ -5,6 +5,7 @@ Bytes travel as Latin-1 text.
 """
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 from typing import Any, Callable, NoReturn
@@ -12,6 +13,7 @@ from typing import Any, Callable, NoReturn
 from . import watchdog
 
 _read, _write, _exit, close_real = os.read, os.write, os._exit, os.close
+_set_affinity = getattr(os, "sched_setaffinity", None)
 # `JSONEncoder.encode` would build this again for each message. It returns the text in parts.
 _encode = getattr(json.encoder, "c_make_encoder")(
     markers=None,
@@ -46,6 +48,13 @@ class NotInServer(OSError):
 def connect(input_descriptor: int, output_descriptor: int) -> None:
     global _input, _output
     _input, _output = input_descriptor, output_descriptor
+
+
+def share_cpu(cpu: int | None) -> None:
+    """Moves to the CPU that the simulator holds (../../affinity.ts). Later threads inherit it."""
+    if cpu is not None and _set_affinity is not None:
+        with contextlib.suppress(OSError):
+            _set_affinity(0, [cpu])
 
 
 def is_connected() -> bool:

@@ -40,6 +40,7 @@ def live() -> NoReturn:
 
 
 def _set_up(settings: LifeSettings, file_settings: Any) -> None:
+    host.share_cpu(settings["cpu"])
     if settings["stepCpuSeconds"] is not None:
         watchdog.allow_cpu_seconds(settings["stepCpuSeconds"])
     if settings["isDebugged"]:

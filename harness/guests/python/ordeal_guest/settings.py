@@ -29,6 +29,7 @@ class LifeSettings(TypedDict):
     seed: int
     pid: int
     hostname: str
+    cpu: int | None
     preempts: bool
     hasFreeOutput: bool
     tracesLines: bool
