@@ -159,9 +159,9 @@ export const simulatorMessages = {
   }),
   'native-blind-spots': entry({
     en: () =>
-      'threads were switched only at system calls, so a race between two calls, such as on an unlocked map, cannot be seen: also use jepsen or a race detector',
+      'threads were switched mainly at system calls, so a race between two calls, such as on an unlocked map, may go unseen: also use jepsen or a race detector',
     es: () =>
-      'los hilos solo se alternaron en las llamadas al sistema, así que no se ve una carrera entre dos llamadas, como la de un mapa sin cerrojo: usa también jepsen o un detector de carreras',
+      'los hilos se alternaron sobre todo en las llamadas al sistema, así que puede no verse una carrera entre dos llamadas, como la de un mapa sin cerrojo: usa también jepsen o un detector de carreras',
   }),
   'file-without-pauses': entry<Texts<'file'>>({
     en: ({ file }) =>

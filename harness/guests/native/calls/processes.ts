@@ -110,6 +110,7 @@ function execute(caller: Caller, path: string, argv: number): Outcome {
     if (handler !== SIG_IGN) process.actions.delete(number);
   process.hasExeced = true;
   process.spins = [];
+  process.locks = undefined;
   process.deleteTimers();
   process.ioContexts.clear();
   thread.exitFutex = 0;

@@ -2,6 +2,7 @@
 import { DescriptorTable } from '../descriptors/descriptorTable.ts';
 import type { OpenFile } from '../descriptors/openFile.ts';
 import { errno } from '../errors.ts';
+import type { HardwareBreakpoint } from '../x64/debugRegisters.ts';
 import type { SignalAction } from '../x64/layouts.ts';
 import type { Tracee } from '../x64/tracee.ts';
 import type { Timer } from './clock.ts';
@@ -88,6 +89,8 @@ export class Process {
   orphanSignal = 0;
   /** The busy loops that were found last. */
   spins: readonly Spin[] = [];
+  /** Where it takes locks, once that has been looked up. The first few have breakpoints while threads are held. */
+  locks: readonly HardwareBreakpoint[] | undefined;
   /** RLIMIT_NOFILE as the program sees it, once it has been set. */
   fileLimit: Buffer | undefined;
 

@@ -2,11 +2,13 @@
 import { has } from '../bytes.ts';
 import { CallFailure } from '../errors.ts';
 import { threadsMax, type Switching } from '../../machine.ts';
+import { breakpointsMax, type HardwareBreakpoint } from '../x64/debugRegisters.ts';
+import { goLocksOf } from '../x64/goLocks.ts';
 import { simulatorUsOf } from './clock.ts';
 import { outputOf, takeFreeCall } from './freeCalls.ts';
 import type { Kernel } from './kernel.ts';
 import { deliverableTo, hasPending, SA } from './signals.ts';
-import type { Outcome, Signal, Thread, Wait } from './tasks.ts';
+import type { Outcome, Process, Signal, Thread, Wait } from './tasks.ts';
 import { enforceLimits, raise, runTurn } from './turn.ts';
 
 /** The virtual time of a system call, with the code that leads to it. */
@@ -34,6 +36,11 @@ const usualStalls: Stalls = { share: 0.02, shortestNs: 10_000, longestNs: 3_000_
 const holds: Stalls = { share: 0.1, shortestNs: 300_000, longestNs: 20_000_000 };
 /** Most calls belong to a library or the runtime, but a line is printed in the midst of the program's own code. */
 const holdsAtOutput: Stalls = { ...holds, share: 0.6, shortestNs: 3_000_000 };
+/**
+ * Before a lock. No other goroutine can run until Go pre-empts the held one with a signal, which takes 10 to 30 ms. So there are
+ * only a few such holds, until threads are switched as usual again.
+ */
+const holdsAtLocks = { share: 0.5, longestNs: 30_000_000, countMax: 8 } as const;
 
 export class ThreadScheduler {
   switching: Switching = 'usual';
@@ -43,6 +50,7 @@ export class ThreadScheduler {
   private readonly dispatch: (kernel: Kernel, thread: Thread) => Outcome;
   private calls = 0;
   private turns = 0;
+  private lockHolds = 0;
 
   constructor(kernel: Kernel, dispatch: ThreadScheduler['dispatch']) {
     this.kernel = kernel;
@@ -54,6 +62,7 @@ export class ThreadScheduler {
     const { kernel } = this;
     const { clock, machine } = kernel;
     const endNs = clock.follow(machine) + leadNs;
+    if (this.switching !== 'often') this.lockHolds = 0;
     for (;;) {
       for (const timer of clock.timers) timer.expireIfDue();
       const runnable = kernel.threads.filter(this.isRunnable);
@@ -103,10 +112,12 @@ export class ThreadScheduler {
     if (signal !== undefined) raise(kernel, thread, signal, mask);
     if (typeof outcome === 'number') thread.tracee.setResult(outcome);
     else if (outcome === 'repeat') thread.tracee.rewind();
+    thread.tracee.barriers = this.watchedLocks(thread.process);
     const end = runTurn(kernel, thread, signal);
     this.turns++;
     this.cost += end === 'spinning' ? callsPerSpin : 1;
     if (end === 'spinning') return this.spin(thread, this.turns);
+    if (end === 'lock') return this.enterLock(thread);
     return end === 'call' ? this.enterCall(thread) : kernel.backOff(thread, 'proceed');
   }
 
@@ -115,6 +126,24 @@ export class ThreadScheduler {
     const finish = (): Outcome =>
       turns === this.turns && !hasPending(thread) ? this.spin(thread, turns) : 'proceed';
     return { ...this.kernel.backOff(thread, 'proceed'), finish };
+  }
+
+  private watchedLocks(process: Process): readonly HardwareBreakpoint[] {
+    if (this.switching !== 'often' || this.lockHolds >= holdsAtLocks.countMax) return [];
+    process.locks ??= this.kernel.machine.prng.shuffle(goLocksOf(process.leader));
+    return process.locks.slice(0, breakpointsMax - process.spins.length);
+  }
+
+  private enterLock(thread: Thread): Outcome {
+    const { kernel } = this;
+    const { prng } = kernel.machine;
+    if (!prng.chance(holdsAtLocks.share)) return 'proceed';
+    this.lockHolds++;
+    // There may be more locks than breakpoints.
+    thread.process.locks = prng.shuffle(thread.process.locks!);
+    thread.isPreempted = true;
+    const isReady = (): boolean => deliverableTo(thread) !== undefined;
+    return { ...kernel.after(holdsAtLocks.longestNs, () => 'proceed'), isReady };
   }
 
   private enterCall(thread: Thread): Outcome {

@@ -18,10 +18,10 @@ const counterReadNs = 20;
 const passesMax = 32;
 
 /**
- * `busy`: the thread is waiting in a loop for time to pass. `spinning`: it is waiting in a loop for memory to change. `ended`: a
- * signal or a limit has ended its process.
+ * `busy`: the thread is waiting in a loop for time to pass. `spinning`: it is waiting in a loop for memory to change. `lock`: it is
+ * about to take a lock, and has stopped at one of its tracee's barriers. `ended`: a signal or a limit has ended its process.
  */
-export type TurnEnd = 'call' | 'busy' | 'spinning' | 'ended';
+export type TurnEnd = 'call' | 'busy' | 'spinning' | 'lock' | 'ended';
 
 /** `raised` is the signal that has just been passed to `raise`. */
 export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEnd {
@@ -34,11 +34,12 @@ export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEn
   let passes = 0;
   clock.publish();
   while (!thread.hasEnded) {
-    tracee.setBreakpoints(passes < passesMax ? process.spins : []);
+    tracee.setBreakpoints([...(passes < passesMax ? process.spins : []), ...tracee.barriers]);
     const stop = tracee.run(delivered);
     clock.collect();
     delivered = 0;
     if (stop === stops.call) return 'call';
+    if (stop === signals.SIGTRAP && tracee.isAtBarrier) return 'lock';
     const spin = process.spins.find(({ address }) => address === tracee.instructionAddress);
     if (stop === expected?.number) {
       tracee.signalInfo = encodeSignal(expected);

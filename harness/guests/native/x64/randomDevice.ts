@@ -8,7 +8,7 @@ import { orElse } from '../../../base/orElse.ts';
 import { ints } from '../bytes.ts';
 import { hostCall } from '../tracer.ts';
 import { callNumbers } from './callNumbers.ts';
-import { functionIn } from './symbols.ts';
+import { functionsIn } from './symbols.ts';
 import { syscallInstruction, type Tracee } from './tracee.ts';
 
 /** `std::random_device::_M_getval()` */
@@ -40,7 +40,7 @@ export function seedRandomDevice(tracee: Tracee, file: 'executable' | number): v
 }
 
 function replaceIn({ pid, memory }: Tracee, link: string): void {
-  const found = functionIn(link, symbol);
+  const [found] = functionsIn(link, [`${symbol}\0`]);
   if (found === undefined || found.size < replacement.length) return;
   const path = readlinkSync(link);
   const mapping = memory

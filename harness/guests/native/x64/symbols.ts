@@ -1,38 +1,46 @@
-/** Finds a function in a 64-bit ELF file. See elf(5). The file is the user's, so no size in it is trusted. */
+/** Finds functions in a 64-bit ELF file. See elf(5). The file is the user's, so no size in it is trusted. */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { longAt } from '../bytes.ts';
 
 /** A place in the file. */
-export interface Extent {
+interface Extent {
   readonly offset: number;
   readonly size: number;
 }
 
-interface Section extends Extent {
-  readonly type: number;
+interface Loaded extends Extent {
+  /** Unless the file is position-independent, this is where it lies in memory. */
   readonly address: number;
+}
+
+interface Section extends Loaded {
+  readonly type: number;
   /** For a table of symbols: the section with their names. */
   readonly link: number;
 }
 
 const SHT = { SYMTAB: 2, DYNSYM: 11 } as const;
 const SHN_UNDEF = 0;
+const STT_FUNC = 2;
 const [headerBytes, sectionBytes, symbolBytes] = [64, 64, 24];
 const tableBytesMax = 2 ** 26;
 
-/** Undefined if the file does not define it, or has been stripped of its name. Throws if it is unreadable or malformed. */
-export function functionIn(path: string, name: string): Extent | undefined {
+/**
+ * Those whose names start with one of the prefixes, which may end in a null byte. A stripped file has only the names that it exports.
+ * Throws if it is unreadable or malformed.
+ */
+export function functionsIn(path: string, prefixes: readonly string[]): readonly Loaded[] {
   const file = openSync(path, 'r');
   try {
     const sections = sectionsOf(file);
-    for (const table of sections.filter(({ type }) => type === SHT.DYNSYM || type === SHT.SYMTAB)) {
-      const nameAt = read(file, sections[table.link]!).indexOf(`${name}\0`);
-      const symbol = nameAt < 0 ? undefined : symbolIn(read(file, table), nameAt);
-      if (symbol === undefined) continue;
-      const { offset, address } = sections[symbol.readUInt16LE(6)]!;
-      return { offset: offset + longAt(symbol, 8) - address, size: longAt(symbol, 16) };
-    }
-    return undefined;
+    return sections
+      .filter(({ type }) => type === SHT.DYNSYM || type === SHT.SYMTAB)
+      .flatMap((table) => symbolsIn(read(file, table), read(file, sections[table.link]!), prefixes))
+      .map((symbol) => {
+        const section = sections[symbol.readUInt16LE(6)]!;
+        const address = longAt(symbol, 8);
+        return { address, offset: section.offset + address - section.address, size: longAt(symbol, 16) };
+      });
   } finally {
     closeSync(file);
   }
@@ -55,12 +63,17 @@ function sectionsOf(file: number): readonly Section[] {
   });
 }
 
-/** The entry that defines the name at this offset. */
-function symbolIn(table: Buffer, nameAt: number): Buffer | undefined {
-  for (let at = 0; at + symbolBytes <= table.length; at += symbolBytes)
-    if (table.readUInt32LE(at) === nameAt && table.readUInt16LE(at + 6) !== SHN_UNDEF)
-      return table.subarray(at, at + symbolBytes);
-  return undefined;
+/** The entries that define functions with such names. */
+function symbolsIn(table: Buffer, nameBytes: Buffer, prefixes: readonly string[]): readonly Buffer[] {
+  if (!prefixes.some((prefix) => nameBytes.includes(prefix))) return [];
+  const names = nameBytes.toString('latin1');
+  const symbols = [];
+  for (let at = 0; at + symbolBytes <= table.length; at += symbolBytes) {
+    const isFunction = (table[at + 4]! & 0xf) === STT_FUNC && table.readUInt16LE(at + 6) !== SHN_UNDEF;
+    if (isFunction && prefixes.some((prefix) => names.startsWith(prefix, table.readUInt32LE(at))))
+      symbols.push(table.subarray(at, at + symbolBytes));
+  }
+  return symbols;
 }
 
 function read(file: number, { offset, size }: Extent): Buffer {

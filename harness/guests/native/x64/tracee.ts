@@ -56,6 +56,8 @@ export class Tracee {
   readonly memory: Memory;
   /** A debugger's replacement for `move`. */
   supervisor: ((motion: Motion) => number) | undefined;
+  /** Breakpoints that a thread must not miss, so `step` does not pass them. */
+  barriers: readonly HardwareBreakpoint[] = [];
   /** Each register as two halves. */
   private readonly words = new Int32Array(2 * register.count);
   private readonly savedWords = new Int32Array(2 * register.count);
@@ -90,6 +92,10 @@ export class Tracee {
 
   get stackAddress(): number {
     return this.get(register.rsp);
+  }
+
+  get isAtBarrier(): boolean {
+    return this.barriers.some(({ address }) => address === this.instructionAddress);
   }
 
   get is64Bit(): boolean {
@@ -206,9 +212,9 @@ export class Tracee {
     return true;
   }
 
-  /** Runs one instruction, unless it is a system call or faults. A fault happens again when the thread goes on. */
+  /** Runs one instruction, unless it is a system call, is at a barrier or faults. A fault happens again when the thread goes on. */
   step(): boolean {
-    if (this.isAt(syscallInstruction)) return false;
+    if (this.isAt(syscallInstruction) || this.isAtBarrier) return false;
     this.setBreakpoints([]);
     while (this.moveSupervised({ signal: 0, isStep: true }) === SIGSTOP);
     return this.stop === SIGTRAP;
