@@ -145,7 +145,9 @@ function draftTest({ target }: Campaign<System>, test: string, seed: number): Dr
     return { ...plan, ...common, world, script: { kind: 'test', omittedSteps: [] } };
   }
   const { actions, ...plan } = planSearch(withSeed(target, seed), simRuntime);
-  const preempts = createPrng(`preemption/${seed}`).chance(preemptingShare);
+  // Only then can a thread be held inside a statement.
+  const holdsThreads = actions.some((action) => 'holdsThreads' in action);
+  const preempts = holdsThreads || createPrng(`preemption/${seed}`).chance(preemptingShare);
   return { ...plan, ...common, world: { ...world, preempts }, script: { kind: 'search', steps: actions } };
 }
 

@@ -79,7 +79,9 @@ export class RaceEpisode extends Episode {
 
   private *updatesAtPeers(keys: readonly string[]): Actions {
     const { clients, peers } = this;
-    for (const [at, peer] of peers.entries()) yield clients.update(keys[at % keys.length]!, peer);
+    const distinct = [...new Set(keys)];
+    for (let at = 0; at < Math.max(peers.length, distinct.length); at++)
+      yield clients.update(distinct[at % distinct.length]!, peers[at % peers.length]);
     yield { wait: clients.readsAskPeers ? settlingMs : timerMs };
     yield answers;
   }

@@ -32,6 +32,8 @@ import {
 const checkedWaitMs = 500;
 /** Time for a node to act on a message. */
 const reactionMs = 10;
+/** Messages that a fault has kept waiting arrive together when it ends, so threads are then held for this long. */
+const backlogMs = 100;
 
 export interface SearchScript {
   readonly actions: readonly SearchAction[];
@@ -41,12 +43,18 @@ export interface SearchScript {
 }
 
 /** Starts a fault under a name, or stops the one that has it. */
-type Change = DeclaredFault | { readonly stop: string; readonly as: string };
+type Change = DeclaredFault | { readonly stop: string; readonly as: string; readonly hasBacklog: boolean };
+
+interface ActiveFault {
+  readonly start: string;
+  readonly node: NodeId | undefined;
+  readonly hasBacklog: boolean;
+}
 
 export class SearchDirector implements Director {
   readonly readsAll = true;
   readonly warnings = [];
-  holdsThreads = false;
+  private holdsUntilNs = 0;
   private readonly run: DirectedRun;
   private readonly statement: Statement;
   private readonly cluster: Cluster;
@@ -55,7 +63,7 @@ export class SearchDirector implements Director {
   /** The processes by the numbers of the actions. */
   private numbered: readonly NodeId[];
   /** The faults in force, by the name that stops them. */
-  private active = new Map<string, { readonly start: string; readonly node: NodeId | undefined }>();
+  private active = new Map<string, ActiveFault>();
   private skews: readonly DrawnFault[] = [];
   private played = 0;
   /** The details of requests, until they can be recorded. */
@@ -72,9 +80,16 @@ export class SearchDirector implements Director {
     this.waits = this.playAll(script);
   }
 
+  get holdsThreads(): boolean {
+    return this.run.port.nowNs < this.holdsUntilNs;
+  }
+
   dispatch(): Next {
     for (const value of this.details.splice(0)) this.record(searchEvents.request, value);
-    return this.waits.next().value ?? 'done';
+    const next = this.waits.next().value;
+    if (next === undefined) return 'done';
+    const stopsHolding = this.holdsThreads && this.holdsUntilNs < (next.untilNs ?? Infinity);
+    return stopsHolding ? { untilNs: this.holdsUntilNs } : next;
   }
 
   observe(op: Op): void {
@@ -97,7 +112,7 @@ export class SearchDirector implements Director {
   }
 
   onEnd(): void {
-    this.holdsThreads = false;
+    this.holdsUntilNs = 0;
     this.record(searchEvents.ending, {});
     this.record('recovery-waived', {});
     const broken = firstBroken(this.history, this.statement, this.cluster);
@@ -222,7 +237,7 @@ export class SearchDirector implements Director {
 
   /** The node's traffic stands still from the message until the new faults are in force. No history shows that, so no restart falls into it. */
   private *change({ faults, atMessage, holdsThreads }: SetFaults): Waits {
-    this.holdsThreads = holdsThreads === true;
+    this.holdsUntilNs = holdsThreads === true ? Infinity : 0;
     if (atMessage === undefined) return yield* this.apply(this.changesTo(faults));
     const { port, breakpoint } = this.run;
     const { node, after, withinMs } = atMessage;
@@ -236,8 +251,10 @@ export class SearchDirector implements Director {
   }
 
   private *apply(changes: readonly Change[], awaitEach = awaitRestarts): Waits {
-    const { faults } = this.run;
+    const { faults, port } = this.run;
     for (const change of changes) {
+      if ('stop' in change && change.hasBacklog)
+        this.holdsUntilNs = Math.max(this.holdsUntilNs, port.inMs(backlogMs));
       if ('stop' in change) faults.stop(change.stop, false, change.as);
       else faults.inject(change.fault, change.params);
       yield* awaitEach(this.run);
@@ -292,11 +309,16 @@ export class SearchDirector implements Director {
       const as = start === 'clock' ? `skew-${at}` : JSON.stringify([start, others, lists]);
       const isNew = !before.has(as) && !this.active.has(as);
       if (isNew && start === 'kill' && ++killed > killedMax) continue;
-      this.active.set(as, { start, node: lists.nodes?.[0] });
+      this.active.set(as, {
+        start,
+        node: lists.nodes?.[0],
+        hasBacklog: start === 'pause' || others.mode === 'hold',
+      });
       const aim = (lists.nodes ?? lists.from) ? lists : { target: 'all', bytesPerSecond: null };
       if (isNew) changes.push({ fault: start, params: { ...others, ...aim, as } });
     }
-    for (const [as, { start }] of before) if (!this.active.has(as)) changes.push({ stop: start, as });
+    for (const [as, { start, hasBacklog }] of before)
+      if (!this.active.has(as)) changes.push({ stop: start, as, hasBacklog });
     if (changes.some((change) => 'stop' in change)) this.record(searchEvents.ending, {});
     return changes;
   }

@@ -1,4 +1,4 @@
-/** While a run holds threads, it opens the gaps in which a program prints or has released its lock. */
+/** While a run holds threads, it opens the gaps in which a program prints, has released its lock or changes shared data. */
 import assert from 'node:assert/strict';
 import { missingProgram, needs } from '../../programs.ts';
 import { missingFor, withBuilt } from './native/running.ts';
@@ -15,10 +15,15 @@ def add():
         print("adding", file=sys.stderr)
     with lock:
         total = before + 1
+def add_unlocked():
+    global total
+    before = total
+    total = before + 1
 def add_locked():
     with lock:
         add()
-threads = [threading.Thread(target=add_locked if gap == "locked" else add) for _ in range(5)]
+target = {"locked": add_locked, "change": add_unlocked}.get(gap, add)
+threads = [threading.Thread(target=target) for _ in range(5)]
 for number, thread in enumerate(threads):
     threading.Timer(0.001 * number, thread.start).start()
 time.sleep(1)
@@ -45,10 +50,34 @@ int main(void) {
   printf("%d\n", total);
 }`;
 
-/** None of them pre-empts threads by itself. */
-const seeds = [1, 2, 4, 5];
+const inGo = `package main
+import ("fmt"; "os"; "sync"; "time")
+func main() {
+  var lock sync.Mutex
+  var done sync.WaitGroup
+  total, releases := 0, os.Getenv("GAP") == "release"
+  done.Add(5)
+  for i := 0; i < 5; i++ {
+    time.AfterFunc(time.Duration(i)*time.Millisecond, func() {
+      defer done.Done()
+      lock.Lock()
+      defer lock.Unlock()
+      before := total
+      if releases {
+        lock.Unlock()
+        lock.Lock()
+      }
+      total = before + 1
+    })
+  }
+  done.Wait()
+  fmt.Println(total)
+}`;
 
-async function assertOpens(program: Program, gaps: readonly string[]): Promise<void> {
+/** None of them pre-empts threads by itself. */
+const seeds = [1, 2, 4, 5, 7, 8, 10, 11];
+
+async function assertOpens(program: Program, gaps: readonly string[], lossesMin = 6): Promise<void> {
   const lossesOf = async (GAP: string, holdsThreads: boolean): Promise<number> => {
     const outcomes = await simulated({ ...program, env: { GAP } }, seeds, { holdsThreads });
     for (const { stdout } of outcomes) assert.match(stdout, /^[1-5]\n$/);
@@ -56,7 +85,7 @@ async function assertOpens(program: Program, gaps: readonly string[]): Promise<v
   };
   for (const gap of gaps) {
     assert.equal(await lossesOf(gap, false), 0, gap);
-    assert((await lossesOf(gap, true)) >= 3, gap);
+    assert((await lossesOf(gap, true)) >= lossesMin, gap);
   }
   assert.equal(await lossesOf('locked', true), 0);
 }
@@ -67,10 +96,15 @@ describe('a run that holds threads', () => {
     await withBuilt('main.c', inC, (program) => assertOpens(program, ['print']));
   });
 
-  it('does so in Python, and also between two locked sections', function () {
+  it('does so in Go between two locked sections, where there is no system call', async function () {
+    needs(this, await missingFor('main.go'));
+    await withBuilt('main.go', inGo, (program) => assertOpens(program, ['release'], 2));
+  });
+
+  it('does so in Python, and also between two locked sections and before a change', function () {
     needs(this, missingProgram('python3'));
     return withFiles({ 'node.py': inPython }, (folder) =>
-      assertOpens({ folder, command: ['python3', 'node.py'] }, ['print', 'release']),
+      assertOpens({ folder, command: ['python3', 'node.py'] }, ['print', 'release', 'change']),
     );
   });
 });

@@ -28,9 +28,11 @@ PREEMPTIONS_MAX = 3
 
 # While the run holds threads: the share of the places at which one is held, and the bounds of a log-uniform
 # length in seconds. It is long enough for another request to be handled meanwhile.
-HOLDS = 0.05, 0.0003, 0.02
+HOLDS = 0.02, 0.0003, 0.02
 # The same just after the program has released a lock, and where it prints. CPython is likely to switch there.
 LIKELY_HOLDS = 0.6, 0.002, 0.02
+# The same before and inside a statement that changes shared data. What the thread has read can get old there.
+HOLDS_AT_CHANGES = 0.4, 0.002, 0.02
 HOLDS_MAX = 6
 
 LAPS_PER_CHECK = 100
@@ -44,7 +46,8 @@ LAPS_PER_NAP = 100_000
 HASTENED_LAPS = range(LAPS_PER_NAP, 3_500_000, 5_000)
 
 _LAP, _TICK, _IS_ON = "__ordeal_lap__", "__ordeal_tick__", "__ordeal_preempts__"
-_LOG_TICK = "__ordeal_log_tick__"
+_LOG_TICK, _CHANGE_TICK = "__ordeal_log_tick__", "__ordeal_change_tick__"
+_CHANGING_METHODS = "add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "update"
 # `inspect.CO_OPTIMIZED`
 _HAS_FAST_LOCALS = 1
 _SCALARS = int, bool, str, bytes
@@ -59,6 +62,8 @@ class _Stretch:
         self.preemptions = 0
         # Whether it has released a lock since the last place.
         self.has_released = False
+        # How it is held in its current statement.
+        self.holds = HOLDS
         self.laps = 0
         self.idle_laps = 0
         self.variables: list[object] = []
@@ -81,7 +86,8 @@ splits_statements = False
 
 def install() -> None:
     """In the fork server, before any library is imported."""
-    vars(builtins).update({_LAP: _lap, _TICK: _tick, _LOG_TICK: _log_tick, _IS_ON: False})
+    vars(builtins).update({_LAP: _lap, _TICK: _tick, _IS_ON: False})
+    vars(builtins).update({_LOG_TICK: _log_tick, _CHANGE_TICK: lambda: _tick(HOLDS_AT_CHANGES)})
     host.handlers["switching"] = _set_switching
 
 
@@ -130,32 +136,45 @@ def instrument(tree: ast.Module, path: str) -> None:
     if statements.is_generated(path):
         return
     loops = [node for node in ast.walk(tree) if isinstance(node, ast.While)]
-    _add_ticks(tree, in_function=False)
+    _add_ticks(tree, _changes_in(tree), in_function=False)
     for loop in loops:
         loop.body.insert(0, ast.copy_location(_call(_LAP), loop))
 
 
-def _add_ticks(node: ast.AST, in_function: bool) -> None:
+def _changes_in(tree: ast.Module) -> set[ast.AST]:
+    """The statements that may change what other threads see. An object that is being built is private."""
+    nodes = list(ast.walk(tree))
+    constructors = [node for node in nodes if isinstance(node, ast.FunctionDef) and node.name == "__init__"]
+    changes = {*statements.shared_assignments_in(tree), *filter(_changes_collection, nodes)}
+    return changes.difference(*map(ast.walk, constructors))
+
+
+def _changes_collection(node: ast.AST) -> bool:
+    callee = node.value.func if isinstance(node, ast.Expr) and isinstance(node.value, ast.Call) else None
+    return isinstance(callee, ast.Attribute) and callee.attr in _CHANGING_METHODS
+
+
+def _add_ticks(node: ast.AST, changes: set[ast.AST], in_function: bool) -> None:
     if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
         in_function = expressions.may_switch_in(node)
     elif isinstance(node, ast.ClassDef):
         in_function = False
     for child in ast.iter_child_nodes(node):
-        _add_ticks(child, in_function)
+        _add_ticks(child, changes, in_function)
     for field in ("body", "orelse", "finalbody") if in_function else ():
         block = getattr(node, field, None)
         if isinstance(block, list):
-            block[:] = [each for statement in block for each in _with_tick(statement)]
+            block[:] = [each for one in block for each in _with_tick(one, one in changes)]
 
 
-def _with_tick(statement: ast.stmt) -> list[ast.stmt]:
+def _with_tick(statement: ast.stmt, is_change: bool) -> list[ast.stmt]:
     # A docstring has to stay first.
     if isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant):
         return [statement]
     # A breakpoint that is added after a failure was stored must not change its run.
     if breakpoints.is_breakpoint(statement):
         return [statement]
-    name = _LOG_TICK if log_lines.is_log_line(statement) else _TICK
+    name = _LOG_TICK if log_lines.is_log_line(statement) else _CHANGE_TICK if is_change else _TICK
     tick = ast.If(ast.Name(_IS_ON, ast.Load()), [_call(name)], [])
     return [ast.copy_location(tick, statement), statement]
 
@@ -180,12 +199,13 @@ def _refuel() -> None:
     _places_left = int(kernel.dice.random() * 2 * _places_mean)
 
 
-def _tick(is_printing: bool = False) -> None:
+def _tick(holds: tuple[float, float, float] | None = HOLDS) -> None:
+    """Inside a statement, `holds` is None."""
     global _places_left
     if _switching == "never" or kernel.is_frozen:
         return
     if _switching == "often":
-        return _hold(is_printing)
+        return _hold(holds)
     _places_left -= 1
     if _places_left >= 0:
         return
@@ -196,11 +216,12 @@ def _tick(is_printing: bool = False) -> None:
     _interrupt(stretch, kernel.dice.random() * LOST_SECONDS_MAX)
 
 
-def _hold(is_printing: bool) -> None:
+def _hold(holds: tuple[float, float, float] | None) -> None:
     stretch = _stretch()
     if stretch is None or stretch.preemptions >= HOLDS_MAX or threading.active_count() == 1:
         return
-    share, shortest, longest = LIKELY_HOLDS if is_printing or stretch.has_released else HOLDS
+    stretch.holds = holds or stretch.holds
+    share, shortest, longest = LIKELY_HOLDS if stretch.has_released else stretch.holds
     stretch.has_released = False
     if kernel.dice.random() < share:
         _interrupt(stretch, shortest * (longest / shortest) ** kernel.dice.random())
@@ -215,12 +236,12 @@ def _interrupt(stretch: _Stretch, seconds: float) -> None:
 
 def _inner_tick() -> None:
     if preempts():
-        _tick()
+        _tick(None)
 
 
 def _log_tick() -> None:
     if not log_lines.is_next_free():
-        _tick(is_printing=True)
+        _tick(LIKELY_HOLDS)
 
 
 def _lap() -> None:
