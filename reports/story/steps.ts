@@ -1,6 +1,6 @@
 /** What a directed test did on the way to a violation, taken from the history, so that it names the actual nodes. */
 import { groupedBy } from '../../harness/base/groups.ts';
-import { visible, visibleJson } from '../data/text.ts';
+import { visibleJson } from '../data/text.ts';
 import { activeIn, type Band } from '../data/bands.ts';
 import type { HistoryData, TimedOperation } from '../data/view.ts';
 import { isRead, observationOf } from './observations.ts';
@@ -217,8 +217,7 @@ function otherKeysSince(
 
 function stepOnOtherKey(update: TimedOperation): TestStep {
   const { key = null } = update.operation.invocation;
-  const otherKey = typeof key === 'string' ? visible(key, 40) : visibleJson(key, 40);
-  return { kind: 'operation', observation: observationOf(update), otherKey };
+  return { kind: 'operation', observation: observationOf(update), otherKey: visibleJson(key, 40) };
 }
 
 function isRetried(

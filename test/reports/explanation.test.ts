@@ -420,7 +420,7 @@ describe('an explanation', () => {
     `;
     const config = { test: 'effect-before-cause' };
     const { rows } = explain(drawing, { kind: 'WriteCOInitRead', level: 'ccv', model: 'causal', config });
-    assert.match(rows[0].text, /write 45 on key y at n2; read → 45 on key y at n3; read → null at n3$/);
+    assert.match(rows[0].text, /write 45 on key "y" at n2; read → 45 on key "y" at n3; read → null at n3$/);
   });
 
   it('lists a refusal during a fault, although the same read follows it', () => {
@@ -447,7 +447,7 @@ describe('an explanation', () => {
         bands: [band('partition', 'n3', 0, toSeconds)],
         proof: [1, 2],
       }).rows[0].text;
-    assert.match(stepsWith(2.6), /cut off n3; write 7 on key y at n5; reconnect n3; write 2 at n5; read/);
+    assert.match(stepsWith(2.6), /cut off n3; write 7 on key "y" at n5; reconnect n3; write 2 at n5; read/);
     assert.doesNotMatch(stepsWith(5), /write 7/);
   });
 });

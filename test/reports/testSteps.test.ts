@@ -46,7 +46,7 @@ describe('the explanation of a write that was not handed off', () => {
     assert.deepEqual(explain(drawing, scenario).rows[0]!.text.split('Its steps: ')[1]!.split('; '), [
       'cut off n1',
       'write 1 at n2',
-      'write 2 on key y at n2',
+      'write 2 on key "y" at n2',
       'reconnect n1',
       'kill n3',
       'cut links from n2 to n3',
