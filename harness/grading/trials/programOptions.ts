@@ -66,6 +66,7 @@ export function changedFields(wanted: Manifest, declared: Manifest): Readonly<Re
   const withDefaults = (manifest: Manifest): Readonly<Record<string, unknown>> => ({
     durable: true,
     ...manifest,
+    ...(manifest.proxy && { proxy: { count: 1, ...manifest.proxy } }),
   });
   const [before, after] = [withDefaults(declared), withDefaults(wanted)];
   return Object.fromEntries(

@@ -75,6 +75,13 @@ describe('random runs in a hand-out', () => {
     assert(graded.model.claim(graded.config.options).guarantees.includes('linearizable'));
   });
 
+  it('need no rule for a single proxy, which is the default', () => {
+    const own = manifestOf('election');
+    const withCount = (count: number): Manifest => ({ ...own, proxy: { ...own.proxy!, count } });
+    assert.deepEqual(changedFields(withCount(1), own), {});
+    assert.deepEqual(changedFields(withCount(2), own), { proxy: withCount(2).proxy });
+  });
+
   it('reject unknown names', async () => {
     const rules = JSON.stringify({ random: { faults: ['cut'], guarantees: ['safe?'], options: { x: 1 } } });
     await assert.rejects(
