@@ -47,6 +47,19 @@ export function decidingCalls(run: FailedRun, violation: Violation | undefined):
   );
 }
 
+/** The last call by which a proxy passed the operation on to a node. Undefined without a proxy. */
+export function forwardedCall(operation: TimedOperation, run: FailedRun): Call | undefined {
+  const find = finderOf(run);
+  if (find === undefined || run.config?.submission?.manifest.proxy === undefined) return undefined;
+  const key = keyOf(operation, run);
+  const isAbout = (sent: Transit): boolean =>
+    isRead(operation) ? key === undefined || mentions(sent, key) : carries(sent, valueOf(operation, key));
+  return callsDuring(operation, find).findLast(
+    ({ sent }) =>
+      sent.from === nodeOf(operation) && sent.sentNs >= operation.startNs && !isLost(sent) && isAbout(sent),
+  );
+}
+
 type Answers = readonly (readonly Call[])[];
 
 /** The `named` ones are chosen however many they are. */
@@ -167,7 +180,7 @@ function behindViolation(violation: Violation, run: FailedRun, find: FindMessage
   const hasArrived = carriers[0]?.some((call) => readers.some((node) => reaches(call, node))) === true;
   const isTraced = carriers.some((each) => each.length > 0);
   // Nodes send totals, in which an addition cannot be traced. Two that overwrite each other differ only in their numbers.
-  const whileAdding = witness.kind === 'sum' ? writes.flatMap((write) => callsDuring(write, find)) : [];
+  const whileAdding = witness.kind === 'sum' ? callsDuringAny(writes, find) : [];
   return [
     distinct(whileAdding).toReversed().slice(0, 3),
     ...carriers.map((each, at) => each.slice(0, at === 0 ? 4 : readers.length - 1)),
@@ -175,7 +188,7 @@ function behindViolation(violation: Violation, run: FailedRun, find: FindMessage
     latest(electionCalls(sinceElected, find).filter(({ sent }) => !isLost(sent))).slice(0, 3),
     // These should have carried the value.
     latest(onKey.length > 0 || hasArrived ? onKey : toReader).slice(0, isTraced ? 1 : 2),
-    isTraced ? [] : latest(proof.slice(0, 3).flatMap((each) => callsDuring(each, find))).slice(0, 3),
+    isTraced ? [] : latest(callsDuringAny(proof.slice(0, 3), find)).slice(0, 3),
   ];
 }
 
@@ -257,6 +270,14 @@ function callsDuring(operation: TimedOperation, find: FindMessages): readonly Ca
   return lastCalls({ fromNs: startNs - 2 * secondNs, toNs: endNs + 2 * secondNs }, find).filter(
     (call) => involves(call, nodeOf(operation)) && call.sent.sentNs <= endNs && endOf(call) >= startNs,
   );
+}
+
+/** One that spans several of the operations is listed once, or it would count as repeated. */
+function callsDuringAny(operations: readonly TimedOperation[], find: FindMessages): readonly Call[] {
+  const calls = operations.flatMap((each) => callsDuring(each, find));
+  return groupedBy(calls, ({ sent: { from, to, sentNs, message } }) =>
+    JSON.stringify([from, to, sentNs, message]),
+  ).map(([first]) => first!);
 }
 
 /** When the last thing happened to it or its reply. */

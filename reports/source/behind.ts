@@ -5,7 +5,7 @@ import type { KeyLine, Place } from '../../harness/contract/source.ts';
 import { visible } from '../data/text.ts';
 import type { FailedRun, Violation } from '../story/failedRun.ts';
 import { rolesOf, withOwnNames } from '../story/names.ts';
-import { callTreeOf, frameworksIn, type CallNode } from './callTree.ts';
+import { callTreeOf, dispatchersIn, frameworksIn, functionOf, type CallNode } from './callTree.ts';
 import { occasionsOf, type Occasion } from './occasions.ts';
 import { sourceWords } from './words.ts';
 
@@ -49,10 +49,21 @@ export function functionsBehind(
 function treesOf(run: FailedRun, violation: Violation | undefined, language: Language): readonly Tree[] {
   const frameworks = frameworksIn(run.trace?.source?.sites ?? []);
   const roles = rolesOf(run.config ?? {});
-  const trees = occasionsOf(run, violation, language).map(({ what, statements, ...rest }) => ({
+  const occasions = occasionsOf(run, violation, language);
+  const requests = occasions
+    .filter(({ role }) => role !== undefined)
+    .map(({ statements }) => callTreeOf(statements, frameworks))
+    .filter((calls) => calls.length > 0);
+  const hidden = frameworks.union(dispatchersIn(requests));
+  // One whose lines depend on the request may do the work itself, so the first tree keeps it.
+  const working = (requests[0] ?? []).filter(
+    (call) => !requests.every((tree) => tree.some((other) => isSame(call, other))),
+  );
+  const hiddenAtFirst = hidden.difference(new Set(working.map(({ places }) => functionOf(places[0]!))));
+  const trees = occasions.map(({ what, statements, ...rest }, at) => ({
     ...rest,
     what: visible(withOwnNames(what, roles), 300),
-    calls: callTreeOf(statements, frameworks),
+    calls: callTreeOf(statements, at === 0 ? hiddenAtFirst : hidden),
   }));
   const shown = chosenFrom(trees);
   return trees
@@ -67,13 +78,17 @@ function chosenFrom(trees: readonly Tree[]): ReadonlySet<CallNode> {
   const fresh = all.filter((call) => all.find((other) => overlap(call, other)) === call);
   fresh.sort((a, b) => a.callers.length - b.callers.length || b.places.length - a.places.length);
   // If there is room, each operation has at least its handler.
-  const handlers = trees.flatMap(({ calls, isOperation }) => (isOperation ? calls.slice(0, 1) : []));
+  const handlers = trees.flatMap(({ calls, role }) => (role === 'operation' ? calls.slice(0, 1) : []));
   let chosen = new Set<CallNode>();
   for (const call of [...fresh, ...handlers]) {
     const more = chosen.union(new Set([...call.callers, call]));
     if (more.size <= callsMax) chosen = more;
   }
   return chosen;
+}
+
+function isSame(one: CallNode, other: CallNode): boolean {
+  return JSON.stringify(one.places) === JSON.stringify(other.places);
 }
 
 function overlap(one: CallNode, other: CallNode): boolean {

@@ -15,10 +15,10 @@ export function functionOf({ file, name }: Place): string {
   return `${file} ${name}`;
 }
 
-/** Each function follows its caller, and otherwise they are in the order in which they ran. Those in `hiddenFiles` are skipped. */
+/** Each function follows its caller, and otherwise they are in the order in which they ran. `hidden` has the files and functions to skip. */
 export function callTreeOf(
   statements: readonly RanStatement[],
-  hiddenFiles: ReadonlySet<string>,
+  hidden: ReadonlySet<string>,
 ): readonly CallNode[] {
   const functions = groupedBy(statements, functionOf);
   const placed = new Set<string>();
@@ -27,7 +27,7 @@ export function callTreeOf(
     const name = functionOf(first);
     if (placed.has(name)) return [];
     placed.add(name);
-    const shown = hiddenFiles.has(first.file) ? [] : [{ places: placesOf(own), callers }];
+    const shown = hidden.has(first.file) || hidden.has(name) ? [] : [{ places: placesOf(own), callers }];
     const below = functions
       .filter(([other]) => callerOf(other!) === name)
       .flatMap((callee) => subtree(callee, [...callers, ...shown]));
@@ -37,6 +37,22 @@ export function callTreeOf(
   const roots = functions.filter(([first]) => !names.has(callerOf(first!)));
   // Functions that call each other may have no root.
   return [...roots, ...functions].flatMap((own) => subtree(own, []));
+}
+
+/**
+ * The functions that read, route and answer every request: all trees have them, and their callers too. Empty unless each tree has
+ * more than these, since the requests may otherwise be of one kind.
+ */
+export function dispatchersIn(trees: readonly (readonly CallNode[])[]): ReadonlySet<string> {
+  const isCommon = (call: CallNode): boolean =>
+    trees.every((tree) => tree.some((other) => nameOf(other) === nameOf(call)));
+  const outer = (trees[0] ?? []).filter((call) => [...call.callers, call].every(isCommon));
+  const names = new Set(outer.map(nameOf));
+  return trees.every((tree) => !tree.every(isCommon)) ? names : new Set();
+}
+
+function nameOf({ places }: CallNode): string {
+  return functionOf(places[0]!);
 }
 
 function callerOf({ caller }: RanStatement): string {

@@ -7,7 +7,7 @@ import { atSeconds } from '../data/format.ts';
 import { truncated } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { typeOf, type Call } from '../messages/calls.ts';
-import { decidingCalls, writesBehind } from '../messages/decidingCalls.ts';
+import { decidingCalls, forwardedCall, writesBehind } from '../messages/decidingCalls.ts';
 import type { FailedRun, Violation } from '../story/failedRun.ts';
 import { observationOf } from '../story/observations.ts';
 import { observationsOf } from '../story/witness.ts';
@@ -20,7 +20,8 @@ export interface Occasion {
   /** The node and what it was doing, such as `n1, during write 7`. */
   readonly what: string;
   readonly statements: readonly RanStatement[];
-  readonly isOperation?: true;
+  /** If the node served something: an operation of the counterexample, or another node's request. */
+  readonly role?: 'operation' | 'request';
 }
 
 /** The nearest to the failure first. Without a violation, that is `run.results.internalFailure`. */
@@ -46,10 +47,16 @@ export function occasionsOf(
     failure ??
     (operations.length === 0 ? [...run.history].find((op) => wrongStatusIn(op).length > 0) : undefined);
   const endNs = stop?.timeNs ?? Math.max(0, ...operations.map((one) => one.endNs));
-  const served = operations.map((one) => {
+  const received = (call: Call): Occasion => {
+    const { from, to, sentNs, arrivalsNs } = call.sent;
+    const what = words.receiving(to, nameOf(call), from);
+    return { ...occasion(what, arrivalsNs[0] ?? sentNs, timeline.receiving(call)), role: 'request' };
+  };
+  const served = operations.flatMap((one): readonly Occasion[] => {
     const what = words.during(nodeOf(one), operationText(one, language));
-    const turns = timeline.serving(nodeOf(one), one.startNs, one.endNs);
-    return { ...occasion(what, one.startNs, turns), isOperation: true as const };
+    const own = occasion(what, one.startNs, timeline.serving(nodeOf(one), one.startNs, one.endNs));
+    const forwarded = forwardedCall(one, run);
+    return [own, ...(forwarded ? [received(forwarded)] : [])].map((each) => ({ ...each, role: 'operation' }));
   });
   const restarted = (run.trace?.restarts ?? [])
     .filter(({ timeNs }) => startNs < timeNs && timeNs <= endNs)
@@ -60,10 +67,10 @@ export function occasionsOf(
   const exchanged = decidingCalls(run, violation)
     .toSorted((one, other) => Number(one.sent.sentNs < startNs) - Number(other.sent.sentNs < startNs))
     .flatMap((call) => {
-      const { from, to, sentNs, arrivalsNs } = call.sent;
+      const { from, to, sentNs } = call.sent;
       return [
         occasion(words.sending(from, nameOf(call), to), sentNs, timeline.sending(call)),
-        occasion(words.receiving(to, nameOf(call), from), arrivalsNs[0] ?? sentNs, timeline.receiving(call)),
+        received(call),
       ];
     });
   // A value that never left its node has no message to show for it.

@@ -66,14 +66,18 @@ export class Timeline {
     );
   }
 
-  /** From the call that sent the message to the arrival of the reply, those of the threads that made that call. */
+  /** Those of the thread that sent the message: from its call until the message left, and when the reply arrived. */
   sending({ sent: { from, to, sentNs, stoppedNs }, reply }: Call): readonly Turn[] {
     const { messages, sites } = this.source;
     const record = messages.find((one) => one.from === from && one.to === to && one.sentNs === sentNs);
     const site = record && sites[record.site];
     const call = this.lastIn(this.between(from, 0, sentNs), site?.calls[0] ?? site?.before[0]);
     if (call === undefined) return [];
-    const turns = this.between(from, call[1], reply?.arrivalsNs[0] ?? stoppedNs ?? sentNs);
+    const endNs = reply?.arrivalsNs[0] ?? stoppedNs ?? sentNs;
+    // While it waits, the only thread of a JavaScript program serves other requests.
+    const turns = this.between(from, call[1], endNs).filter(
+      ([, timeNs]) => timeNs <= sentNs || timeNs === endNs,
+    );
     return ofThreads(turns, [call]);
   }
 

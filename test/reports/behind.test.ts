@@ -4,8 +4,11 @@ import type { Op } from '../../harness/contract/event.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import type { Place, RanStatement, SendSite, SourceTrace, Turn } from '../../harness/contract/source.ts';
 import { historyDataOf } from '../../reports/data/view.ts';
+import type { Call } from '../../reports/messages/calls.ts';
+import { decidingCalls, forwardedCall } from '../../reports/messages/decidingCalls.ts';
 import { functionsBehind, linesBehind } from '../../reports/source/behind.ts';
 import { callTreeOf, frameworksIn } from '../../reports/source/callTree.ts';
+import { Timeline } from '../../reports/source/timeline.ts';
 import type { FailedRun, Violation } from '../../reports/story/failedRun.ts';
 import { observationOf } from '../../reports/story/observations.ts';
 
@@ -113,6 +116,63 @@ describe('the calls behind a stale read', () => {
   it('show the read also if the write has run the same handler', () => {
     const shared = ran.with(5, ['n2', 11, 1, [dispatch, put]]);
     assert.match(textOf(failureOf(shared)), /n2, during read → null\n {2}put \(node\.py:10\)$/);
+  });
+
+  it("leave out what the program's own server runs for every request, and show its routing once", () => {
+    const serve = at('serve', 80);
+    const served = (name: string, line: number): readonly RanStatement[] => {
+      const route = at('route', 100 + line, serve);
+      return [serve, route, at(name, line, route), at('respond', 85, serve)];
+    };
+    const turns = [
+      ['n1', 2, 1, served('put', 10)],
+      ['n3', 3, 1, served('copy', 50)],
+      ['n2', 11, 1, served('get', 40)],
+    ] as const;
+    assert.deepEqual(
+      functionsBehind(...failureOf(turns), 'en').map(({ calls }) => calls[0]!.name),
+      ['route', 'put', 'copy', 'get'],
+    );
+  });
+
+  it('include the node that took the write from a proxy', () => {
+    const [run, violation] = failureOf(
+      ran.toSpliced(5, 0, ['n2', 4, 1, [dispatch, at('accept', 55, dispatch)]]),
+    );
+    const toN2 = { ...copy, to: 'n2', sentNs: 3.5 * ms, timeNs: 4 * ms, fate: 'arrived' };
+    const proxied = {
+      ...run,
+      config: { submission: { manifest: { proxy: { run: ['proxy'] } } } },
+      trace: { ...run.trace, messages: [...run.trace!.messages, toN2] },
+    } as unknown as FailedRun;
+    assert.equal(forwardedCall(run.operations[0]!, proxied)?.sent.to, 'n2');
+    assert.equal(forwardedCall(run.operations[0]!, run), undefined);
+    assert.match(textOf([proxied, violation]), /n2, on receiving POST \/copy from n1\n {2}accept /);
+  });
+
+  it('count a message once that is under way during both operations', () => {
+    const [run, violation] = failureOf();
+    const slow = { ...copy, to: 'n2', timeNs: 13 * ms, fate: 'arrived' };
+    const late = { ...run, trace: { messages: [slow] } } as unknown as FailedRun;
+    assert.deepEqual(
+      decidingCalls(late, violation).map(({ count }) => count),
+      [1],
+    );
+  });
+
+  it('leave out what the sending thread served while it waited for the reply', () => {
+    const [run] = failureOf([
+      ['n1', 2, 0, [at('send', 30)]],
+      ['n1', 3, 0, [at('status', 70)]],
+      ['n1', 4, 0, [at('send', 31)]],
+    ]);
+    const source = run.trace!.source!;
+    const timeline = new Timeline(source, source.turns!);
+    const call = { sent: copy, reply: { arrivalsNs: [4 * ms] } } as unknown as Call;
+    assert.deepEqual(
+      timeline.statementsIn(timeline.sending(call)).map(({ line }) => line),
+      [30, 31],
+    );
   });
 
   it('never include the start of the program', () => {
