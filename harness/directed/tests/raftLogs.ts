@@ -233,6 +233,11 @@ export const raftLogTests: readonly DirectedTest[] = [
     shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     invariants: ['durable-log', 'log-matching', 'state-machine-safety', 'leader-completeness'],
     steps: [
+      // If the entries that return were of the log's first term, the other logs would look like ones after a snapshot.
+      write('w', 1, 'any'),
+      isolate([1], 'first'),
+      write('w', 2, 'others'),
+      ...settle('z'),
       ...depose(stranded(1, 'lost', 3)),
       rejoin('deposed'),
       isolate([3, 4], 'away'),

@@ -49,7 +49,7 @@ describe("the tests of Raft's rules", () => {
     });
 
   // directedTests.test.ts plays all of them on the reference Raft, in which pre-vote keeps these situations from arising.
-  for (const test of ['vote-forgotten', 'late-votes', 'older-log-campaigns'])
+  for (const test of ['vote-forgotten', 'late-votes', 'older-log-campaigns', 'replaced-entries-return'])
     defineFor(test)(`${test} passes a correct program`, async () => {
       const { failures, unknown, vacuous } = await playVariant(test, {
         ...variantOf('raft'),
