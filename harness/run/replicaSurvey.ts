@@ -42,7 +42,7 @@ type Finding = 'value' | 'empty' | 'empty-or-no-route' | 'other' | 'unclear';
 
 const samplesMax = 3;
 /** Enough that a shard rarely lacks them all. */
-const shardSamplesMax = 6;
+const adapterSamplesMax = 6;
 const attemptsMax = 3;
 const pauseMs = 250;
 
@@ -65,7 +65,7 @@ export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly Node
   const proven = nodesWith('value');
   if (proven.length === 0) return [];
   const [empty, lacking] = [nodesWith('empty'), nodesWith('empty-or-no-route')];
-  if (mayHaveShards(run) && proven.some((node) => empty.includes(node) || lacking.includes(node))) return [];
+  if ([...empty, ...lacking].some((node) => mayBeShard(run, proven.includes(node)))) return [];
   const hasProvenRole = (node: NodeId): boolean =>
     proven.some((other) => (other === run.fixedLeader) === (node === run.fixedLeader));
   const serving = new Set([...proven, ...empty, ...lacking.filter(hasProvenRole)]);
@@ -89,25 +89,23 @@ export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly Node
 }
 
 /**
- * Whether nothing states that each node holds each key, so that one with only some may be a shard. `init` names these two models
- * for a program with routes of its own without knowing where it keeps a key.
+ * Whether nothing states that a node which lacks a key should hold it. `init` names these two models without knowing where a program
+ * keeps a key.
  */
-function mayHaveShards({ profile, config }: FinishedRun): boolean {
-  const { model, api } = config.submission?.manifest ?? {};
-  const isMapped = typeof api === 'object' && api.operations?.['read'] !== undefined;
-  return profile.isTranslated === true || (isMapped && (model === 'eventual' || model === 'raft'));
+function mayBeShard({ profile, config }: FinishedRun, hasOtherKeys: boolean): boolean {
+  const { model } = config.submission?.manifest ?? {};
+  return model === 'eventual' || model === 'raft' || (profile.isTranslated === true && hasOtherKeys);
 }
 
 /** The oldest keys, which have had the most time to replicate. */
-function samplesIn(run: FinishedRun): readonly Sample[] {
-  const { history, workload, profile } = run;
+function samplesIn({ history, workload, profile }: FinishedRun): readonly Sample[] {
   const observers = specOfWorkload(workload)?.observers ?? [];
   const lastReads = new Map<string | undefined, Pick<Sample, 'invocation' | 'value'>>();
   for (const { invocation, completion } of operationsOf(history))
     if (completion?.type === 'ok' && observers.includes(invocation.f))
       lastReads.set(invocation.key, { invocation, value: completion.value });
   const found = [...lastReads.values()].filter(({ value }) => value !== null);
-  return found.slice(0, mayHaveShards(run) ? shardSamplesMax : samplesMax).map((read) => {
+  return found.slice(0, profile.isTranslated === true ? adapterSamplesMax : samplesMax).map((read) => {
     const action = workload.action(read.invocation, serviceOf(profile));
     return { ...read, action, request: toWire(profile, action) };
   });

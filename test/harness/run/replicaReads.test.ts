@@ -83,6 +83,20 @@ describe('the replicas behind a proxy', () => {
       assert.deepEqual([validUnder('eventual'), validUnder('leader-follower')], [true, false]);
     });
 
+  it('may be shards with the built-in routes, and if all keys are on the other nodes', () => {
+    const changes = {
+      options: { proxy: 'on', reads: 'any' },
+      submission: { manifest: { model: 'eventual' } } as never,
+    };
+    const done = alteredRun(
+      model,
+      register,
+      changes,
+      at(['n3'], () => notFound),
+    );
+    assert.deepEqual([replicasIn(done), done.results.valid], [{ compared: [], hidden: all }, true]);
+  });
+
   it('may still catch up', () => {
     const lagging = at(['n3'], ({ nowMs }) => (nowMs < limitMs + 2000 ? notFound : undefined));
     assert.equal(run(lagging).results.valid, true);
