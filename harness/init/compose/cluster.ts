@@ -32,8 +32,9 @@ export function clusterOf(
   dialled: readonly number[],
 ): Cluster {
   const { servers, notes } = serversAmong(project, services, dialled);
+  // A dashboard is among the servers only if clients or nodes go through it.
   const isFront = (server: Server): boolean =>
-    front.test(server.name) &&
+    (front.test(server.name) || bystander.test(server.name)) &&
     servers.filter((other) => stem(other) === stem(server)).length * 2 <= servers.length;
   const proxies = servers.some((server) => !isFront(server)) ? servers.filter(isFront) : [];
   const unordered = servers.filter((server) => !proxies.includes(server));
@@ -44,10 +45,7 @@ export function clusterOf(
       : unordered.find(({ name }) =>
           unordered.every((other) => other.name === name || other.dependsOn.includes(name)),
         );
-  const nodes = [
-    ...unordered.filter((node) => node === first),
-    ...unordered.filter((node) => node !== first),
-  ];
+  const nodes = unordered.toSorted((one, other) => Number(other === first) - Number(one === first));
   const all = [...nodes, ...proxies];
   const hosts = all.map((server) => hostOf(server, all));
   const launches = all.map((server) => {

@@ -61,6 +61,12 @@ services:
     assert.equal(draft(files, ['nc localhost 7001']).manifest.nodes, 2);
   });
 
+  it('and takes a dashboard that the client dials for a proxy', () => {
+    const files = { 'compose.yaml': `${two}  dashboard: { build: ., ports: ["8080:80"] }` };
+    const { nodes, proxy } = draft(files, ['curl localhost:8080/kv/a']).manifest;
+    assert.deepEqual([nodes, proxy?.count], [2, 1]);
+  });
+
   it('and runs an image that copies nothing in its build context', () => {
     const { run } = draft({
       'compose.yaml': 'services:\n  a: { build: ./app }',
