@@ -72,7 +72,7 @@ export interface Unmapped {
   readonly kind: 'unmapped';
   readonly speaksGrpc?: boolean;
   /** The step that failed. */
-  readonly step?: 'write' | 'read';
+  readonly step?: 'write' | 'read' | 'overwrite';
   /** The most telling requests, each with its response. */
   readonly exchanges: readonly string[];
 }

@@ -29,7 +29,7 @@ export interface SetupRequest extends Sending {
 }
 
 export interface Protocol extends ReplyFacts, Sending {
-  /** Templates with `{key}`, `{value}`, `{keyLength}` and `{valueLength}`. Without them, requests follow `api`. */
+  /** Templates with `{key}`, `{value}`, `{keyLength}`, `{valueLength}` and `{id}`, which is new each time. Without them, requests follow `api`. */
   readonly write?: string;
   readonly read?: string;
   /** If set, the templates are commands of the program's own client, which dials these. The replies are its output. */

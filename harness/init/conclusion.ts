@@ -105,7 +105,7 @@ function servesAtFirst(manifest: Manifest, { writers, readers, behind, takeover 
 }
 
 function withoutMapping(draft: Draft, findings: Searched & Unmapped): Conclusion {
-  const step = message(findings.step === 'read' ? 'init.read-failed' : 'init.write-failed');
+  const step = message(`init.${findings.step ?? 'write'}-failed`);
   const name = /"(causal[-_]?\w+)":.* → /i.exec(findings.exchanges.join('\n'))?.[1];
   const cause = findings.step === 'read' && name ? [message('init.fixed-metadata', { name })] : [];
   return {

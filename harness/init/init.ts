@@ -146,7 +146,7 @@ async function tryAttempts(settings: TrialSettings, draft: Draft, signal: AbortS
 function explained(conclusion: Conclusion, draft: Draft, findings: Searched, out: string): Conclusion {
   if (conclusion.failure === undefined) return conclusion;
   const errors = nodeErrorsIn(out);
-  const isUnmapped = findings.kind === 'unmapped';
+  const isUnmapped = findings.kind === 'unmapped' && findings.step !== 'overwrite';
   const ports = (draft.otherPorts ?? []).flat().filter((port) => !draft.manifest.ports?.includes(port));
   const lacksClient = draft.isResumed !== true && (draft.settings.client ?? []).length === 0;
   const notes = [

@@ -59,6 +59,7 @@ export class MappingSearch {
   /** The user has shown the requests, so they are few, and each read can go to every node. */
   private readonly areShown: boolean;
   private accepted: Probe | undefined;
+  private refusedOverwrite: Probe | undefined;
   private mayBeStarting = false;
 
   /** `base` is the API that the manifest describes, which is tried first. */
@@ -81,7 +82,9 @@ export class MappingSearch {
       if (found !== undefined) return found;
       await sleep(300);
     }
-    const { accepted } = this;
+    const { accepted, refusedOverwrite } = this;
+    if (refusedOverwrite !== undefined)
+      return { kind: 'unmapped', step: 'overwrite', exchanges: [this.describe(refusedOverwrite)] };
     const failed = [...(accepted === undefined ? this.seen : this.seenReads).values()];
     const routed = failed.filter((probe) => !lacksRoute(probe));
     const telling = [...(accepted === undefined ? [] : [accepted]), ...(routed.length > 0 ? routed : failed)];
@@ -244,8 +247,12 @@ export class MappingSearch {
     };
     for (const key of [first, second, first]) {
       const value = this.prober.newValue();
+      const writing = this.prober.write(profile, node, key, value);
+      if (!(await succeeds(writing, null))) {
+        if (expected.has(key)) this.refusedOverwrite = await writing;
+        return undefined;
+      }
       expected.set(key, value);
-      if (!(await succeeds(this.prober.write(profile, node, key, value), null))) return undefined;
       for (const [each, latest] of expected)
         if (
           !(await this.prober.eventually(showMs, () =>

@@ -23,8 +23,6 @@ export interface Usage {
 
 interface Exchange {
   readonly request: Request;
-  readonly headers: readonly string[];
-  readonly isForm: boolean;
   readonly response: string;
   readonly to: Listener;
 }
@@ -32,7 +30,7 @@ interface Exchange {
 interface Reading {
   readonly write: Request;
   readonly read: Request;
-  readonly exchanges: readonly [write: Exchange, read: Exchange];
+  readonly entrance: Listener;
   /** By the word that each replaces. */
   readonly placeholders: ReadonlyMap<string, string>;
   /** The read returned the value. */
@@ -43,8 +41,6 @@ const exchangesMax = 40;
 const wordsMax = 20;
 const candidatesMax = 12;
 const form = /^[\w-]+=\S*$/;
-const usualHeader =
-  /^(host|user-agent|accept.*|content-.*|connection|transfer-encoding|sec-.*|upgrade|http2-.*)$/i;
 const expiry = /^(ttl|expir)/i;
 const counterOrId =
   /^(ts|time_?stamp|nonce|seq(uence)?([-_]?(no|num|number|id))?|(req|request|op|msg|message)[-_]?id|idempotency[-_]?key)$/i;
@@ -64,14 +60,8 @@ export function usageIn([first = [], second = []]: readonly (readonly Conversati
   };
   const candidates = { writes: templates('write'), reads: templates('read'), areDemonstrated: true };
   requireDistinctWords(best, [candidates.writes[0]!, candidates.reads[0]!]);
-  const headers = unique(best.exchanges.flatMap((each) => each.headers)).filter(
-    (name) => !usualHeader.test(name),
-  );
-  const notes: Phrase[] = [];
-  if (headers.length > 0) notes.push(message('demo.headers', { names: headers.join(', ') }));
-  if (best.exchanges.some(({ isForm }) => isForm)) notes.push(message('demo.form'));
-  if (generated.size > 0) notes.push(message('demo.generated', { names: [...generated].join(', ') }));
-  return { candidates, entrance: best.exchanges[0].to, notes };
+  const notes = generated.size > 0 ? [message('demo.generated', { names: [...generated].join(', ') })] : [];
+  return { candidates, entrance: best.entrance, notes };
 }
 
 /** In `{"value": 2, "w": 2}`, either field may be the value. With a placeholder in both, the trial could still pass. */
@@ -99,13 +89,8 @@ function exchangesIn({ host, port, sent, received }: Conversation): readonly Exc
     const content =
       length === 'chunked' ? readChunks(bytes, start) : { body: bytes.toString('utf8', start, end), end };
     if (content === null || 'malformed' in content) break;
-    exchanges.push({
-      request: requestOf(method as WireMethod, path, content.body),
-      headers: head.match(/(?<=\n)[\w-]+(?=:)/g) ?? [],
-      isForm: form.test(content.body),
-      response: responses[exchanges.length] ?? '',
-      to: { host, port },
-    });
+    const request = requestOf(method as WireMethod, path, content.body);
+    exchanges.push({ request, response: responses[exchanges.length] ?? '', to: { host, port } });
     at = content.end;
   }
   return exchanges;
@@ -148,13 +133,7 @@ function readingsOfPair(write: Exchange, read: Exchange): readonly Reading[] {
       const template = ({ request }: Exchange): Request =>
         replaceWords(request, (word) => placeholders.get(word));
       const isConfirmed = returned.includes(squeezed(value));
-      return {
-        write: template(write),
-        read: template(read),
-        exchanges: [write, read],
-        placeholders,
-        isConfirmed,
-      };
+      return { write: template(write), read: template(read), entrance: write.to, placeholders, isConfirmed };
     }),
   );
   return readings.filter((reading) => {

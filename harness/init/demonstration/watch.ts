@@ -20,6 +20,7 @@ import { counterpartsOf, sampleReplies, type Recording } from '../protocol/sampl
 import { returnsValue } from '../protocol/templates.ts';
 import { startClient, type ClientEnd } from '../../targets/submission/clientProcess.ts';
 import { replyOf } from '../../targets/submission/clientReply.ts';
+import { plainText } from '../../targets/submission/protocol/patterns.ts';
 import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import { Census } from './census.ts';
 import { isRequest, staysConnected } from './pasted.ts';
@@ -34,6 +35,8 @@ const startMsMax = 120_000;
 const clientMsMax = 30_000;
 /** A client that is led to a follower may retry for ever. */
 const sampleMsMax = 5000;
+/** After this long, no further node is tried as the leader, and no further word as the key. */
+const searchMsMax = 30_000;
 /** A client may fail while the nodes elect a leader. */
 const electionMs = 10_000;
 /** Long enough for a timestamp in seconds to change. */
@@ -164,9 +167,14 @@ export async function recordClient(
   const recorder = new Recorder();
   await recorder.intercept(servers.flatMap(({ listeners }) => listeners));
   let ends: ClientEnd[] = [];
+  let limitMs = clientMsMax;
   const record = async (commands: readonly string[]): Promise<readonly Conversation[]> => {
     ends = [];
-    for (const command of commands) ends.push(await followClient(command, request, recorder, signal));
+    for (const command of commands) {
+      ends.push(await followClient(command, request, recorder, signal, limitMs));
+      // It is likely never to end, like a prompt that ignores the end of its input.
+      if (ends.at(-1)!.code === null) limitMs = sampleMsMax;
+    }
     return recorder.take();
   };
   const electedMs = performance.now() + electionMs;
@@ -185,7 +193,7 @@ export async function recordClient(
     await pause(betweenTakesMs, signal);
   }
   const takes = [first, await record(request.client)];
-  const outputs = ends.map(({ output }) => Buffer.from(output, 'latin1').toString());
+  const outputs = ends.map(({ output }) => plainText(output));
   const clientOutput = ends.flatMap(({ code }, at) =>
     describeCommand(request.client[at]!, code, outputs[at]!),
   );
@@ -209,8 +217,9 @@ export async function recordClient(
     },
   };
   const mayBeEarly = performance.now() < electedMs;
-  let samples = await sampleReplies(recording, signal);
-  if (mayBeEarly) samples ??= await sampleReplies(recording, signal);
+  const search = AbortSignal.any([signal, AbortSignal.timeout(searchMsMax)]);
+  let samples = await sampleReplies(recording, search);
+  if (mayBeEarly) samples ??= await sampleReplies(recording, search);
   return { takes, clientOutput, exceptions, samples };
 }
 
@@ -228,8 +237,10 @@ async function seekLeader(
   const [from] = first;
   if (from === undefined || returnsValue(first)) return false;
   const nodes = counterpartsOf(from, servers);
+  const endMs = performance.now() + searchMsMax;
   for (let round = 0; round < searchRounds && nodes.length > 1; round++) {
     for (const to of nodes) {
+      if (performance.now() > endMs) break;
       recorder.detour = { from, to };
       if (returnsValue(await runClient())) return true;
     }
@@ -245,7 +256,7 @@ async function followClient(
   place: ClientSetting,
   recorder: Recorder,
   signal: AbortSignal,
-  limitMs = clientMsMax,
+  limitMs: number,
 ): Promise<ClientEnd> {
   const client = await startClient(command, place, limitMs);
   recorder.session = client.id;

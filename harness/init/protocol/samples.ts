@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Conversation, Listener, Sample, Samples, Server } from '../../contract/demonstration.ts';
 import type { Entry, Protocol } from '../../contract/protocol.ts';
-import { filled, statusAndOutput } from '../../targets/submission/protocol/patterns.ts';
+import { requestFrom, statusAndOutput } from '../../targets/submission/protocol/patterns.ts';
 import { exchange, isHttp, silenceMs } from '../../targets/submission/protocol/socket.ts';
 import { endOf, entriesIn, pairIn, requestsOf, wordsIn } from './templates.ts';
 
@@ -62,7 +62,7 @@ async function sampleCommands(recording: Recording, signal: AbortSignal): Promis
     return { status, reply };
   };
   for (const entry of entries.slice(0, guessesMax)) {
-    const requests = signal.aborted ? undefined : requestsOf([typed, typed], entry);
+    const requests = signal.aborted && entry !== entries[0] ? undefined : requestsOf([typed, typed], entry);
     const nodes = counterpartsOf(conversations[0]!, servers);
     const samples = requests && (await sample(requests, nodes, conversations.at(-1)!, send));
     if (samples) return { ...samples, requests: { ...requests, addresses, ...(hidesKey && { hidesKey }) } };
@@ -110,7 +110,7 @@ async function sample(
   const kinds = { written: [], refused: [], found: [], missing: [], unserved: [] };
   const { written, refused, found, missing, unserved }: Record<keyof typeof kinds, Sample[]> = kinds;
   const ask = async (node: Listener, kind: 'write' | 'read', entry: Entry): Promise<Sample> =>
-    Object.assign(await send(node, filled(requests[kind]!, entry), entry.key), entry);
+    Object.assign(await send(node, requestFrom(requests[kind]!, entry), entry.key), entry);
   const readBack = async (node: Listener, entry: Entry): Promise<boolean> => {
     const write = await ask(node, 'write', entry);
     for (const endMs = performance.now() + showMs; performance.now() < endMs; await sleep(100))
@@ -133,7 +133,11 @@ async function sample(
     entry = { ...newEntry(requests), ...(at % 2 === 1 && { key: entry.key }) };
     // The leader may change meanwhile.
     const order = [writers[at % writers.length]!, ...nodes];
-    while (!(await readBack(order.shift()!, entry))) if (order.length === 0) return undefined;
+    while (order.length > 0 && !(await readBack(order[0]!, entry))) order.shift();
+    if (order.length > 0) continue;
+    // The trial reports an overwrite that is refused. Any other failure may be due to a wrong guess of the key.
+    if (at !== 1 || !(await readBack(writers[0]!, (entry = newEntry(requests))))) return undefined;
+    break;
   }
   for (const node of nodes) {
     const replies: Sample[] = [];

@@ -17,6 +17,11 @@ const requestBytesMax = 2000;
 const fieldName = /^(key|value|val|op|cmd|command|type|action|method|args|params|set|put|get|write|read)$/i;
 /** With a fixed expiry or timestamp, a correct program would seem to lose writes. */
 const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
+/** A program may drop a write that repeats such a field. It counts for each client, whose name is therefore replaced too. */
+const numbering =
+  /\b((req(uest)?|op|msg|message)[-_]?id|idempotency[-_]?key|nonce|seq(uence)?([-_]?(no|num|number|id))?)\b/i;
+const idField =
+  /\b((?:(?:client|req|request|op|msg|message)[-_]?id|idempotency[-_]?key|nonce)[ "':=\\]+)\w[\w.-]*/gi;
 
 function isText(bytes: string): boolean {
   return !/[^\P{Cc}\s]|\uFFFD/u.test(Buffer.from(bytes, 'latin1').toString());
@@ -108,7 +113,7 @@ export function pairIn(
   return at < 0 || read === undefined ? undefined : { write: requests[at]!, read };
 }
 
-/** Undefined if the two takes are not text, have a fixed time, or differ, as in an id that only the client can make. */
+/** Undefined if the two takes are not text, have a fixed time, or differ, as in a signature. */
 export function requestsOf(takes: readonly (readonly Conversation[])[], entry: Entry): Protocol | undefined {
   const [first, second] = takes.map((take) => pairIn(take, entry));
   if (first === undefined || second === undefined) return undefined;
@@ -116,7 +121,7 @@ export function requestsOf(takes: readonly (readonly Conversation[])[], entry: E
     const { sent, before, conversation } = second[kind];
     if (!isHttp(sent) && !isText(conversation.sent + conversation.received)) return undefined;
     const template = templateOf(sent, entry);
-    if (sent !== first[kind].sent || fixedTime.test(template)) return undefined;
+    if (template !== templateOf(first[kind].sent, entry) || fixedTime.test(template)) return undefined;
     const steps = before.filter((turn) => !has(turn.sent, entry.key));
     return { template, opening: steps.map((turn) => ({ send: turn.sent, until: endOf(turn.received) })) };
   });
@@ -134,12 +139,12 @@ function templateOf(text: string, { key, value }: Entry): string {
   const pieces = text
     .split(token)
     .map((piece) => (piece === key ? '{key}' : piece === value ? '{value}' : piece));
+  const template = pieces.join('');
+  const renewed = numbering.test(template) ? template.replaceAll(idField, '$1{id}') : template;
   // RESP, memcached and netstrings put a length right before its field.
-  return pieces
-    .join('')
-    .replaceAll(/\d+(?=(?:\r?\n|:)\{(key|value)\})/g, (length, field: keyof Entry) =>
-      Number(length) === { key, value }[field].length ? `{${field}Length}` : length,
-    );
+  return renewed.replaceAll(/\d+(?=(?:\r?\n|:)\{(key|value)\})/g, (length, field: keyof Entry) =>
+    Number(length) === { key, value }[field].length ? `{${field}Length}` : length,
+  );
 }
 
 /** Where a greeting, or the reply to a login, ends. Its text may differ between nodes. */

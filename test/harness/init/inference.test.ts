@@ -70,13 +70,6 @@ describe("the templates of a client's requests", () => {
     assert.equal(twice, 'PUT /{key} {"k":"{key}","v":"{value}"}');
   });
 
-  it('come with a note if the client sent a form', () => {
-    assert.match(
-      english(usageIn([take(['PUT /a v=7', 'GET /a'], '7')]))?.notes.join() ?? '',
-      /only an adapter can send a form/,
-    );
-  });
-
   it('do not exist without a read', () => assert.deepEqual(writesOf(take(['PUT /a 7'], '7')), []));
 });
 

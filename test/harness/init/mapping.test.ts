@@ -64,6 +64,8 @@ describe('the mapping that init keeps', () => {
 
   /** What the latest search said about missing keys. */
   let unclearMissing: string | undefined;
+  /** The step at which it failed. */
+  let step: string | undefined;
   /** What a read of another missing key returned with its mapping. */
   let unwritten: unknown;
 
@@ -76,7 +78,7 @@ describe('the mapping that init keeps', () => {
       const key = /^\/kv\/(\w+)$/.exec(path)?.[1];
       const value = fieldsOf(body)['value'];
       if (key === undefined || (method === 'PUT' && value === undefined)) return [404, 'no route'];
-      if (method === 'PUT') store.set(key, value);
+      if (method === 'PUT' && store.set(key, value) === false) return [409, 'exists'];
       return [200, method === 'PUT' ? 'stored' : (JSON.stringify(reply(store.get(key) ?? null, key)) ?? '')];
     };
     const send = (_: unknown, request: WireRequest): Promise<ReturnType<typeof outcomeOf>> => {
@@ -99,6 +101,7 @@ describe('the mapping that init keeps', () => {
     const found = await search.find(1000);
     unclearMissing = 'api' in found ? found.unclearMissing : undefined;
     if ('api' in found) unwritten = await prober.valueAt(found.profile, found.node, 'other');
+    else step = found.step;
     return 'api' in found ? found.api.operations?.['read'] : null;
   }
 
@@ -113,6 +116,16 @@ describe('the mapping that init keeps', () => {
         answers: { ok: { status: 'found' }, nothing: { status: 'missing' } },
       },
     );
+  });
+
+  it('is none if overwrites are refused, and that step is named', async function () {
+    this.timeout(60_000);
+    const values = new Map<string, unknown>();
+    const store: Store = {
+      set: (key, value) => !values.has(key) && values.set(key, value),
+      get: (key) => values.get(key),
+    };
+    assert.deepEqual([await apiOf(store), step], [null, 'overwrite']);
   });
 
   it('comes with the response to a missing key, if clients cannot use it', async () => {

@@ -6,7 +6,12 @@ import type { Conversation, Listener, Sample, Samples } from '../../../harness/c
 import { literal, patternOf, propose, type Proposal } from '../../../harness/init/protocol/proposals.ts';
 import { sampleReplies } from '../../../harness/init/protocol/samples.ts';
 import protocolAdapter from '../../../harness/targets/submission/protocol/adapter.ts';
-import { matches, valuesIn } from '../../../harness/targets/submission/protocol/patterns.ts';
+import {
+  endOfOutput,
+  matches,
+  statusAndOutput,
+  valuesIn,
+} from '../../../harness/targets/submission/protocol/patterns.ts';
 
 interface Protocol {
   readonly greeting?: string;
@@ -202,9 +207,48 @@ describe('a protocol from recorded bytes', function () {
     assert.equal((await learn({ ...lines, encode })).proposal, undefined);
   });
 
+  it('renews the id of each request, and the name of its client', async () => {
+    const seen = new Set<string>();
+    const { proposal } = await learn({
+      ...lines,
+      greeting: '',
+      encode: (key, value) => lines.encode(key, value && `${value} client_id=me request_id=r-1`),
+      decode(request) {
+        const [key, value, , id = ''] = lines.decode(request);
+        const isRepeated = value !== undefined && seen.has(id);
+        seen.add(id);
+        return isRepeated ? [key] : [key, value];
+      },
+    });
+    assert.equal(proposal!.protocol.write, 'SET {key} {value} client_id={id} request_id={id}\n');
+  });
+
+  it('is written for a store that refuses overwrites, so that the trial can say so', async () => {
+    const keys = new Set<string | undefined>();
+    const decode = (request: string): readonly (string | undefined)[] => {
+      const [key, value] = lines.decode(request);
+      if (value === undefined || keys.has(key)) return [key];
+      keys.add(key);
+      return [key, value];
+    };
+    const { proposal } = await learn({ ...lines, greeting: '', decode });
+    assert.equal(proposal!.protocol.write, 'SET {key} {value}\n');
+  });
+
   it('is not written for writes that expire', async () => {
     const encode = (key: string, value?: string): string => lines.encode(key, value && `${value} EX 10`);
     assert.equal((await learn({ ...lines, encode })).proposal, undefined);
+  });
+});
+
+describe("the output of a program's own client", () => {
+  it('loses its colours', () => {
+    assert.deepEqual(statusAndOutput('exit 0 []\n\u001B[32m7\u001B[0m\n'), ['exit 0 []', '7\n']);
+  });
+
+  it('is quoted by its result, however long the menu is', () => {
+    const menu = Array.from({ length: 20 }, (_, at) => `${at}.   Another choice\n-----\n`).join('');
+    assert.match(endOfOutput(`${menu}not the leader\n${menu}`), /^[^]{1,150}(?<=choice\nnot the leader)$/);
   });
 });
 

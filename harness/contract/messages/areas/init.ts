@@ -137,6 +137,12 @@ export const initMessages = {
     es: () =>
       'la lectura falló: se aceptó una escritura, pero no se pudo leer el valor. La escritura y las lecturas probadas:',
   }),
+  'init.overwrite-failed': entry({
+    en: () =>
+      'a value was read back, but a second write to its key failed. Runs need one request that both creates and replaces a key: pass that with --client',
+    es: () =>
+      'se leyó un valor, pero falló una segunda escritura en su clave. Hace falta una misma solicitud que cree y reemplace una clave: indícala con --client',
+  }),
   'init.printed': entry<Texts<'node' | 'line'>>({
     en: ({ node, line }) => `${node} printed: ${line}`,
     es: ({ node, line }) => `${node} imprimió: ${line}`,

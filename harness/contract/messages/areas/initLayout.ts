@@ -260,15 +260,6 @@ export const initLayoutMessages = {
     es: ({ file }) =>
       `los comandos de arranque crearon ${file}, que un nodo necesita. Indica con --build un comando que lo cree en la carpeta del programa`,
   }),
-  'demo.headers': entry<Texts<'names'>>({
-    en: ({ names }) => `first tried without these headers, which only an adapter can send: ${names}`,
-    es: ({ names }) => `primero se prueba sin estas cabeceras, que solo un adaptador puede enviar: ${names}`,
-  }),
-  'demo.form': entry({
-    en: () => "the form's fields are first tried in the query, since only an adapter can send a form",
-    es: () =>
-      'los campos del formulario se prueban primero en la URL, porque solo un adaptador puede enviar un formulario',
-  }),
   'demo.generated': entry<Texts<'names'>>({
     en: ({ names }) => `left out, since they cannot be the same in every request: ${names}`,
     es: ({ names }) => `se omiten, porque no pueden ser iguales en todas las solicitudes: ${names}`,

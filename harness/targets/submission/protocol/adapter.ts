@@ -8,7 +8,7 @@ import type { Adapter, AdapterNode } from '../../../contract/adapter.ts';
 import { NotApplied } from '../../../contract/definiteErrors.ts';
 import type { unknownReplyCode } from '../../../contract/operationError.ts';
 import type { Entry, Protocol, SetupRequest } from '../../../contract/protocol.ts';
-import { filled, isPositive, matches, statusAndOutput, valuesIn } from './patterns.ts';
+import { endOfOutput, isPositive, matches, requestFrom, statusAndOutput, valuesIn } from './patterns.ts';
 import { exchange } from './socket.ts';
 
 const code: typeof unknownReplyCode = 'UNKNOWN_REPLY';
@@ -57,7 +57,7 @@ class ProtocolClient {
     if (isMissing && values.length === 0) return null;
     if (!isMissing && values.length === 1) return values[0]!;
     if (!isMissing && values.length > 1 && this.keepsSiblings) return values;
-    throw Object.assign(new NotApplied(reply), { code, reply });
+    throw this.withReply(new NotApplied(reply), reply);
   }
 
   /** A deposed leader may refuse a write that still takes effect. So only a write that was never sent has certainly failed. */
@@ -77,12 +77,16 @@ class ProtocolClient {
     try {
       const [status, reply] = await this.send(node, 'write', entry, isKnown);
       if (!isKnown(reply) || writtenWith?.includes(status) === false)
-        throw Object.assign(new Error(reply), { code, reply });
+        throw this.withReply(new Error(reply), reply);
       this.accepting.add(node);
     } catch (error) {
       this.accepting.delete(node);
       throw error;
     }
+  }
+
+  private withReply(error: Error, reply: string): Error {
+    return Object.assign(error, { code, reply }, this.protocol.addresses && { quote: endOfOutput(reply) });
   }
 
   /** Throws unless the node responded. */
@@ -93,7 +97,7 @@ class ProtocolClient {
     isKnown: (reply: string) => boolean,
   ): Promise<readonly [status: string, reply: string]> {
     const { addresses, hidesKey = false } = this.protocol;
-    const request = filled(this.protocol[kind]!, entry);
+    const request = requestFrom(this.protocol[kind]!, entry);
     if (addresses !== undefined) {
       const mark = hidesKey ? undefined : entry.key;
       return statusAndOutput(await node.run({ command: request, addresses, mark, once: kind === 'write' }));

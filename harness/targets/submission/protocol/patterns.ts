@@ -1,7 +1,17 @@
-/** Fills in the templates of a `protocol`, and applies its patterns to a reply. Pure. */
+/** Fills in the templates of a `protocol`, and applies its patterns to a reply. */
+import { stripVTControlCharacters } from 'node:util';
 import type { Entry } from '../../../contract/protocol.ts';
 
-export function filled(template: string, entry: Entry): string {
+const quoteLengthMax = 150;
+
+/** Ids fit into 31 bits. They decrease, so that a program which needs increasing ones fails in the trial of `init`, and not in a run. */
+let lastId = 1e9 + Math.floor(Math.random() * 1e9);
+
+export function requestFrom(template: string, entry: Entry): string {
+  return filled(template.replaceAll('{id}', String(--lastId)), entry);
+}
+
+function filled(template: string, entry: Entry): string {
   return template.replaceAll(/\{(key|value)(Length)?\}/g, (_, field: keyof Entry, length?: string) =>
     length === undefined ? entry[field] : String(entry[field].length),
   );
@@ -36,8 +46,18 @@ export function isPositive(word: string): boolean {
   return /^[1-9]\d*$/.test(word);
 }
 
-/** Splits what `AdapterNode.run` returns into its first line, and the client's output as UTF-8. */
+/** Splits what `AdapterNode.run` returns into its first line, and the client's output as UTF-8 without colours. */
 export function statusAndOutput(ran: string): readonly [status: string, output: string] {
   const [status = '', output = ''] = ran.split(/\n([^]*)/);
-  return [status, Buffer.from(output, 'latin1').toString()];
+  return [status, plainText(output)];
+}
+
+export function plainText(bytes: string): string {
+  return stripVTControlCharacters(Buffer.from(bytes, 'latin1').toString());
+}
+
+/** The part of a client's output that a message has room for. A greeting and a menu precede the result. */
+export function endOfOutput(output: string): string {
+  const lines = (output.match(/.*\w.*/g) ?? []).map((line) => line.trim().replaceAll(/\s+/g, ' '));
+  return [...new Set(lines)].join('\n').slice(-quoteLengthMax);
 }
