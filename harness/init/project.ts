@@ -1,6 +1,6 @@
 /** The files of the project. Paths are relative to its folder, and nothing outside the folder is read. */
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+import { join, posix, relative, resolve, sep } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import { UsageError } from '../contract/exit.ts';
 import { keepPackageScope } from '../targets/submission/packageScope.ts';
@@ -52,7 +52,7 @@ export class Project {
 }
 
 export function isWithin(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(folder === '/' ? '/' : `${folder}/`);
+  return path === folder || posix.normalize(path).startsWith(folder === '/' ? '/' : `${folder}/`);
 }
 
 /** Copies the program into `scratch`, without the results of earlier runs. Returns the copy. */

@@ -240,8 +240,9 @@ function goProgram(
   );
   const name = posix.basename(path);
   const isOwn = !/^(sh|bash|go|node|python[\d.]*)$|\.(sh|py|js)$/.test(name) && /^\w[\w.-]*$/.test(name);
-  const build = builds.find(({ output }) => output === name) ?? (builds.length === 1 ? builds[0] : undefined);
-  if (!isOwn || build === undefined) return undefined;
+  const only = isOwn && builds.length === 1 ? builds[0] : undefined;
+  const build = builds.find(({ output }) => output === name && (isOwn || name === 'node')) ?? only;
+  if (build === undefined) return undefined;
   const { directory, packages } = build;
   const output = posix.join('.ordeal', directory, packages[0]?.replaceAll(/[.*]/g, '') ?? '', `${name}.bin`);
   const command = [

@@ -23,12 +23,12 @@ export function layoutOf(
   const { nodes, proxies, hasLeader } = rolesOf(members, entered, entranceLeads);
   const all = [...nodes, ...proxies];
   rejectLaunchers(all);
+  const ofEntered = entered?.listeners ?? [];
   const listenerOf = ({ listeners }: Member): Listener => {
-    if (entered?.listeners.length === listeners.length)
-      return listeners[entered.listeners.findIndex(isEntrance)]!;
-    const speaking = (name: string): Listener | undefined =>
-      listeners.find(({ protocol }) => protocol === name);
-    return speaking('http') ?? speaking('grpc') ?? listeners[0]!;
+    if (ofEntered.length === listeners.length) return listeners[ofEntered.findIndex(isEntrance)]!;
+    // The protocol of a server's only port is not known.
+    const names = [...(ofEntered.length > 1 ? [ofEntered.find(isEntrance)!.protocol] : []), 'http', 'grpc'];
+    return names.flatMap((name) => listeners.filter(({ protocol }) => protocol === name))[0] ?? listeners[0]!;
   };
   const describe = (role: Phrase, member: Member): Phrase =>
     message('demo.server', {

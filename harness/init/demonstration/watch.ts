@@ -270,9 +270,6 @@ async function followClient(
 
 async function withProtocols(server: Server): Promise<Server> {
   if (server.listeners.length === 1) return server;
-  const asked = server.listeners.map(async (listener) => ({
-    ...listener,
-    protocol: await protocolAt(listener),
-  }));
+  const asked = server.listeners.map(async (each) => ({ ...each, protocol: await protocolAt(each) }));
   return { ...server, listeners: await Promise.all(asked) };
 }

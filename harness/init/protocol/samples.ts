@@ -147,5 +147,7 @@ async function sample(
     const read = await ask(node, 'read', entry);
     (read.reply.includes(entry.value) ? missing : unserved).push(...replies);
   }
+  // All keys lead to one, so the guess is only a part of the key.
+  if (missing.some(({ reply }) => reply.includes(entry.value))) return undefined;
   return { requests, entrance: nodes[0]!, ...kinds };
 }

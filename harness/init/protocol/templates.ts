@@ -22,6 +22,7 @@ const numbering =
   /\b((req(uest)?|op|msg|message)[-_]?id|idempotency[-_]?key|nonce|seq(uence)?([-_]?(no|num|number|id))?)\b/i;
 const idField =
   /\b((?:(?:client|req|request|op|msg|message)[-_]?id|idempotency[-_]?key|nonce)[ "':=\\]+)\w[\w.-]*/gi;
+const bulkKey = /\$\d+\r\n[\w:]*\{key\}[\w:]*(?=\r\n)/g;
 
 function isText(bytes: string): boolean {
   return !/[^\P{Cc}\s]|\uFFFD/u.test(Buffer.from(bytes, 'latin1').toString());
@@ -138,8 +139,9 @@ export function requestsOf(takes: readonly (readonly Conversation[])[], entry: E
 function templateOf(text: string, { key, value }: Entry): string {
   const pieces = text
     .split(token)
-    .map((piece) => (piece === key ? '{key}' : piece === value ? '{value}' : piece));
-  const template = pieces.join('');
+    .map((word) => (word === key ? '{key}' : word === value ? '{value}' : word));
+  // In RESP, a key such as `user:1` is replaced whole, since its length precedes it.
+  const template = pieces.join('').replaceAll(bulkKey, '$${keyLength}\r\n{key}');
   const renewed = numbering.test(template) ? template.replaceAll(idField, '$1{id}') : template;
   // RESP, memcached and netstrings put a length right before its field.
   return renewed.replaceAll(/\d+(?=(?:\r?\n|:)\{(key|value)\})/g, (length, field: keyof Entry) =>

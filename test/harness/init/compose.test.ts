@@ -67,6 +67,11 @@ services:
     assert.deepEqual([nodes, proxy?.count], [2, 1]);
   });
 
+  it('and compiles a Go program that is named node', () => {
+    const Dockerfile = 'FROM golang\nCOPY . .\nRUN go build -o /node ./cmd\nEXPOSE 80\nCMD ["/node"]';
+    assert.deepEqual(draft({ 'compose.yaml': two, Dockerfile }).manifest.run, ['./.ordeal/cmd/node.bin']);
+  });
+
   it('and runs an image that copies nothing in its build context', () => {
     const { run } = draft({
       'compose.yaml': 'services:\n  a: { build: ./app }',

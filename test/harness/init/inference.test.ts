@@ -119,6 +119,19 @@ describe('the roles of demonstrated servers', () => {
     assert.deepEqual([fields.ports, hasLeader], [[2, 1], true]);
   });
 
+  it("have the port with the client's protocol, although the leader has one more", () => {
+    const [leader, follower] = membersOf('./kv leader', './kv follower') as [Member, Member];
+    const listenersAt = (port: number): Member['listeners'] => [
+      { host, port },
+      { host, port: port + 1, protocol: 'http' },
+    ];
+    const members = [
+      { ...leader, listeners: [...listenersAt(10), { host, port: 12 }] },
+      { ...follower, listeners: listenersAt(20) },
+    ];
+    assert.deepEqual(layoutOf(members, { host, port: 10 }).fields.ports, [10, 20]);
+  });
+
   it('leave out a dashboard that starts the nodes', () => {
     const [dashboard, ...nodes] = membersOf('./dashboard', './kv 2', './kv 3');
     assert.deepEqual(
@@ -183,6 +196,11 @@ describe('the command of a demonstrated server', () => {
     };
     assert.deepEqual(launchOf(seen, stage()).run, ['./kv', '--wal={dataDir}/wal', 'http://localhost/tmp/a']);
     assert.deepEqual(fixedFilesOf(seen, stage()), ['/var/kv.db']);
+  });
+
+  it('keeps an interpreter whose path only passes through the folder', () => {
+    const interpreter = `${folder()}/../env/bin/python3`;
+    assert.deepEqual(launchOf(server(`${interpreter} kv.py`), stage()).run, [interpreter, 'kv.py']);
   });
 
   it('leaves the folders in which a runtime looks for code where they are', () => {

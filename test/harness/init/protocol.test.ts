@@ -7,7 +7,7 @@ import { literal, patternOf, propose, type Proposal } from '../../../harness/ini
 import { sampleReplies } from '../../../harness/init/protocol/samples.ts';
 import protocolAdapter from '../../../harness/targets/submission/protocol/adapter.ts';
 import {
-  endOfOutput,
+  quoteOf,
   matches,
   statusAndOutput,
   valuesIn,
@@ -119,6 +119,7 @@ describe('a protocol from recorded bytes', function () {
   /** The client talks to the follower, with the shortest of words. */
   async function learn(
     protocol: Protocol,
+    typedKey = 'x',
   ): Promise<{ proposal: Proposal | undefined; nodes: readonly object[] }> {
     Object.assign(state, { leader: 1, index: 0, overlaps: 0 });
     const listeners = [await serve(protocol, 0), await serve(protocol, 1)];
@@ -128,7 +129,7 @@ describe('a protocol from recorded bytes', function () {
         const turn = { sent: protocol.encode(key, value), received: protocol.refused };
         return { ...listeners[0]!, ...turn, turns: [turn] };
       });
-    const commands = ['put x 5', 'get x'];
+    const commands = [`put ${typedKey} 5`, `get ${typedKey}`];
     const recording = {
       commands,
       takes: [take(commands), take(commands)],
@@ -235,6 +236,16 @@ describe('a protocol from recorded bytes', function () {
     assert.equal(proposal!.protocol.write, 'SET {key} {value}\n');
   });
 
+  it('replaces the whole of a key such as user:1 in RESP', async () => {
+    const { proposal } = await learn(protocols['RESP']!, 'user:1');
+    assert.equal(proposal!.protocol.read, '*2\r\n$3\r\nGET\r\n${keyLength}\r\n{key}\r\n');
+  });
+
+  it('is not written if all keys lead to one', async () => {
+    const decode = (request: string): readonly (string | undefined)[] => ['one', lines.decode(request)[1]];
+    assert.equal((await learn({ ...lines, greeting: '', decode })).proposal, undefined);
+  });
+
   it('is not written for writes that expire', async () => {
     const encode = (key: string, value?: string): string => lines.encode(key, value && `${value} EX 10`);
     assert.equal((await learn({ ...lines, encode })).proposal, undefined);
@@ -248,7 +259,8 @@ describe("the output of a program's own client", () => {
 
   it('is quoted by its result, however long the menu is', () => {
     const menu = Array.from({ length: 20 }, (_, at) => `${at}.   Another choice\n-----\n`).join('');
-    assert.match(endOfOutput(`${menu}not the leader\n${menu}`), /^[^]{1,150}(?<=choice\nnot the leader)$/);
+    assert.match(quoteOf(`${menu}not the leader\n${menu}`), /^not the leader\n0. Another/);
+    assert.equal(quoteOf(`${menu}FOLLOWER\n> `), 'FOLLOWER');
   });
 });
 

@@ -8,7 +8,7 @@ import type { Adapter, AdapterNode } from '../../../contract/adapter.ts';
 import { NotApplied } from '../../../contract/definiteErrors.ts';
 import type { unknownReplyCode } from '../../../contract/operationError.ts';
 import type { Entry, Protocol, SetupRequest } from '../../../contract/protocol.ts';
-import { endOfOutput, isPositive, matches, requestFrom, statusAndOutput, valuesIn } from './patterns.ts';
+import { isPositive, matches, quoteOf, requestFrom, statusAndOutput, valuesIn } from './patterns.ts';
 import { exchange } from './socket.ts';
 
 const code: typeof unknownReplyCode = 'UNKNOWN_REPLY';
@@ -86,7 +86,7 @@ class ProtocolClient {
   }
 
   private withReply(error: Error, reply: string): Error {
-    return Object.assign(error, { code, reply }, this.protocol.addresses && { quote: endOfOutput(reply) });
+    return Object.assign(error, { code, reply }, this.protocol.addresses && { quote: quoteOf(reply) });
   }
 
   /** Throws unless the node responded. */

@@ -2,8 +2,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Entry } from '../../../contract/protocol.ts';
 
-const quoteLengthMax = 150;
-
 /** Ids fit into 31 bits. They decrease, so that a program which needs increasing ones fails in the trial of `init`, and not in a run. */
 let lastId = 1e9 + Math.floor(Math.random() * 1e9);
 
@@ -56,8 +54,9 @@ export function plainText(bytes: string): string {
   return stripVTControlCharacters(Buffer.from(bytes, 'latin1').toString());
 }
 
-/** The part of a client's output that a message has room for. A greeting and a menu precede the result. */
-export function endOfOutput(output: string): string {
+/** The part of a client's output that a message has room for. It starts at the first complaint, or else is the last line. */
+export function quoteOf(output: string): string {
   const lines = (output.match(/.*\w.*/g) ?? []).map((line) => line.trim().replaceAll(/\s+/g, ' '));
-  return [...new Set(lines)].join('\n').slice(-quoteLengthMax);
+  const at = lines.findIndex((line) => /\b(err|fail|not?\b|timed?.?out)/i.test(line));
+  return lines.slice(at).join('\n') || output;
 }
