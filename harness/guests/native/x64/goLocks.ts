@@ -6,15 +6,15 @@ import type { Tracee } from './tracee.ts';
 
 /** The compiler copies `Mutex.Lock` into its callers. Those of libraries are left out, since they would crowd out the program's. */
 const callers = ['main.', 'sync.(*RWMutex).Lock\0'];
-/** `lock cmpxchg`. A match inside another instruction does no harm, since the processor never stops there. */
-// oxlint-disable-next-line no-control-regex -- The text is machine code.
-const acquisition = /\xf0[\x40-\x4f]?\x0f\xb1/g;
+/** `lock cmpxchg`, in hex. A match inside another instruction does no harm, since the processor never stops there. */
+const acquisition = /(?=f0(?:4.)?0fb1)/g;
 const functionBytesMax = 2 ** 20;
 
 /** Empty for any other program, and for one that is stripped or position-independent. */
 export function goLocksOf({ pid, memory }: Tracee): readonly HardwareBreakpoint[] {
   return orElse(() => functionsIn(`/proc/${pid}/exe`, callers), []).flatMap(({ address, size }) => {
-    const code = memory.readUpTo(address, Math.min(size, functionBytesMax)).toString('latin1');
-    return [...code.matchAll(acquisition)].map(({ index }) => ({ address: address + index }));
+    const code = memory.readUpTo(address, Math.min(size, functionBytesMax)).toString('hex');
+    const offsets = [...code.matchAll(acquisition)].map(({ index }) => index / 2).filter(Number.isInteger);
+    return offsets.map((offset) => ({ address: address + offset }));
   });
 }
