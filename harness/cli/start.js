@@ -4,7 +4,7 @@
  * script or as a module, so a version that is too old for the rest gets a clear error.
  */
 
-/** As in package.json. */
+/** The major version in package.json. */
 const oldestNode = 26;
 /** As in harness/contract/exit.ts. */
 const harnessFailed = 255;

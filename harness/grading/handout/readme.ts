@@ -71,7 +71,7 @@ nodes. A killed node restarts in the same folder, so its files survive.`,
   test: 'Test your node',
   setUp: (
     file: string,
-  ) => `You need Node.js 26 or newer, and your instructor's \`${file}\`. Save that file next to this folder, and run
+  ) => `You need Node.js 26.1 or newer, and your instructor's \`${file}\`. Save that file next to this folder, and run
 these commands in this folder. Do not hand in \`node_modules\`, \`runs\` or \`grades\`.
 Keep \`--no-install\`: the name \`ordeal\` on npm is not this tool's, so npx must not download it.`,
   steps: ['run a single node', 'install Ordeal', 'test a cluster under faults', 'compute your score'],
@@ -128,7 +128,7 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
   test: 'Prueba tu nodo',
   setUp: (
     file,
-  ) => `Necesitas Node.js 26 o posterior, y el archivo \`${file}\` de tu docente. Guárdalo junto a esta carpeta, no dentro,
+  ) => `Necesitas Node.js 26.1 o posterior, y el archivo \`${file}\` de tu docente. Guárdalo junto a esta carpeta, no dentro,
 y ejecuta estos comandos en ella. No entregues \`node_modules\`, \`runs\` ni \`grades\`.
 No omitas \`--no-install\`: el nombre \`ordeal\` en npm no es de esta herramienta, así que npx no debe descargarlo.`,
   steps: ['ejecutar un solo nodo', 'instalar Ordeal', 'probar un clúster con fallos', 'calcular tu nota'],
