@@ -41,7 +41,7 @@ const english: readonly Entry[] = [
   ['ops 12–15', 'One operation, invoked at index 12 of the history and completed at index 15.'],
   [
     'linearization',
-    'An order of a key’s operations that respects real time and explains every result. It is drawn as a line of green points. If there is no such order, the line follows the longest valid prefix and ends at the operation that cannot come next.',
+    'An order of a key’s operations that respects real time and explains every result. It is drawn as a line of green points. If there is no such order, the line follows a valid prefix and ends at the operation that cannot come next.',
   ],
   [
     'minimal counterexample',
@@ -96,7 +96,7 @@ const spanish: readonly Entry[] = [
   ['ops 12–15', 'Una operación, invocada en el índice 12 del historial y completada en el 15.'],
   [
     'linealización',
-    'Un orden de las operaciones de una clave que respeta el tiempo real y explica todos los resultados. Se dibuja como una línea de puntos verdes. Si no existe, la línea sigue el prefijo válido más largo y termina en la operación que no puede ir a continuación.',
+    'Un orden de las operaciones de una clave que respeta el tiempo real y explica todos los resultados. Se dibuja como una línea de puntos verdes. Si no existe, la línea sigue un prefijo válido y termina en la operación que no puede ir a continuación.',
   ],
   [
     'contraejemplo mínimo',
