@@ -64,7 +64,7 @@ const idle: Status = {
 function violationOf(name: string, shown: readonly Shown[]): string | null {
   const invariant = raft.invariants.find((one) => one.name === name);
   assert(invariant, name);
-  const observe = invariant.observer();
+  const observe = invariant.observer([]);
   for (const { node, incarnation = 1, status } of shown) {
     const violation = observe({ node: nodeId(node), incarnation, status: { ...idle, ...status } });
     if (violation !== null) return english(violation);
