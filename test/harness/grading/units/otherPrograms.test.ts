@@ -31,7 +31,8 @@ function missingToRun(unit: string, { language }: OtherProgram): readonly string
 }
 
 function graded(unit: string, program: UnitProgram, untilLoss: boolean): Promise<SubmissionGrade> {
-  process.env['PATH'] = pathFor(unit);
+  // The folder of the right Python may also have an older Node.
+  if (Object.keys(program.sources).some((file) => file.endsWith('.py'))) process.env['PATH'] = pathFor(unit);
   return withTemporaryFolder('ordeal-unit-', async (out) => {
     const [grade] = await gradePrograms(builtInUnitFolder(unit), [program], out, { jobs: 1, untilLoss });
     return grade!;
