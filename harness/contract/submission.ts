@@ -100,6 +100,9 @@ export interface Submission {
   readonly rules?: Partial<Manifest>;
 }
 
+/** `init` names these without knowing where a program keeps a key. Only in `rules` do they state that each node holds each key. */
+export const guessedModels: ReadonlySet<string | undefined> = new Set(['eventual', 'raft']);
+
 /** Every field may be omitted, or null. */
 export type OperationOverride = { readonly [Part in keyof ApiOperation]?: ApiOperation[Part] | null };
 

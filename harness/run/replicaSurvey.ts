@@ -13,6 +13,7 @@ import { serviceOf, toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
 import { operationsOf, type Op } from '../contract/event.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
+import { guessedModels } from '../contract/submission.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { specOfWorkload } from '../generator/workload.ts';
 import { pauseUntil, type FinishedRun, type Step } from './followUp.ts';
@@ -88,13 +89,11 @@ export function* surveyReplicas(run: FinishedRun): Generator<Step, readonly Node
   return run.roster.nodes.filter((node) => serving.has(node));
 }
 
-/**
- * Whether nothing states that a node which lacks a key should hold it. `init` names these two models without knowing where a program
- * keeps a key.
- */
+/** Whether nothing states that a node which lacks a key should hold it. */
 function mayBeShard({ profile, config }: FinishedRun, hasOtherKeys: boolean): boolean {
-  const { model } = config.submission?.manifest ?? {};
-  return model === 'eventual' || model === 'raft' || (profile.isTranslated === true && hasOtherKeys);
+  const { manifest, rules } = config.submission ?? {};
+  const isGuessed = guessedModels.has(manifest?.model) && rules?.model === undefined;
+  return isGuessed || (profile.isTranslated === true && hasOtherKeys);
 }
 
 /** The oldest keys, which have had the most time to replicate. */

@@ -6,7 +6,7 @@ import { basename, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkKind } from '../../contract/config.ts';
 import type { RubricItem } from '../../contract/grading.ts';
-import type { Manifest, Submission } from '../../contract/submission.ts';
+import { guessedModels, type Manifest, type Submission } from '../../contract/submission.ts';
 import { hasOwnOverlay } from '../../targets/submission/trust.ts';
 import { isFunction } from '../rubrics/functions.ts';
 import { descriptionCopyName } from '../submissions/description.ts';
@@ -33,9 +33,11 @@ export function programOptions(
   const { rubric, teacher, description } = graded;
   const { folder, manifest, manifestFile } = submission;
   const { random } = manifest;
+  const { model } = rulesFor(rubric, item);
   const rules: Readonly<Record<string, unknown>> = {
     // Directed tests ignore `random`, so their commands need not remove it.
     ...changedFields({ ...(random && item.random === undefined && { random }), ...wanted }, manifest),
+    ...(wanted.proxy && guessedModels.has(model) && { model }),
     ...(hasOwnOverlay(submission) && { overlay: null }),
   };
   const testFolder = item.tests?.some(isFunction) === true ? teacher?.source : undefined;

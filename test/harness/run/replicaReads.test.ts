@@ -97,6 +97,13 @@ describe('the replicas behind a proxy', () => {
     assert.deepEqual([replicasIn(done), done.results.valid], [{ compared: [], hidden: all }, true]);
   });
 
+  it('have diverged if one is empty and a rubric demands the model', () => {
+    const submission = { manifest: { model: 'eventual' }, rules: { model: 'eventual' } } as never;
+    const empty = at(['n3'], () => notFound);
+    const done = alteredRun(model, register, { options: { proxy: 'on', reads: 'any' }, submission }, empty);
+    assert.equal(done.results.checkers['convergence']?.valid, false);
+  });
+
   it('may still catch up', () => {
     const lagging = at(['n3'], ({ nowMs }) => (nowMs < limitMs + 2000 ? notFound : undefined));
     assert.equal(run(lagging).results.valid, true);

@@ -55,6 +55,14 @@ describe('the plan of an item', () => {
     assert.match(demanded.program.rules ?? '', /"survivesPowerLoss":true/);
   });
 
+  it("demands the rubric's model behind a proxy, also if the student names the same", async () => {
+    const items = [{ id: 'faults', title: 'Faults', points: 1, random: {} }];
+    submit({ model: 'eventual', proxy: { run: ['node', 'proxy.mjs', '{peers}'] } });
+    const plan = await planOf({ title: 'Lab', model: 'eventual', proxy: { count: 1 }, items }, 'faults');
+    for (const { rules = '' } of [plan.program, plan.studentOptions])
+      assert.match(rules, /"model":"eventual"/);
+  });
+
   it("ignores a student's own claim to survive clock skew", () => {
     const rubric: Rubric = {
       title: 'Lab',
