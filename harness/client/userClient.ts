@@ -185,7 +185,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     const { applied, decided, refusal, leader } = (error ?? {}) as Partial<NotApplied & Refused>;
     const { code, reply, quote } = (error ?? {}) as { code?: unknown; reply?: unknown; quote?: string };
     const isUnknownReply = code === unknownReplyCode && typeof reply === 'string';
-    const why = isUnknownReply ? unknownReply(quote ?? reply) : causeOf(error);
+    const why = isUnknownReply ? unknownReply(reply, quote) : causeOf(error);
     if (applied !== false) return { kind: 'broken', why };
     // Drivers that connect on first use report an unreachable node here, not in `connect`.
     if (decided !== true && leader === undefined && !isUnknownReply && isConnectionRefused(error))

@@ -85,9 +85,13 @@ export const unknownReplyCode = 'UNKNOWN_REPLY';
 
 const replyLengthMax = 200;
 
-/** How such an error is stored, after the tag or status of its outcome. The adapters of release 1.0.0 throw this text. */
-export function unknownReply(reply: string): string {
-  return `unknown reply ${JSON.stringify(reply.slice(0, replyLengthMax))}`;
+/**
+ * How such an error is stored, after the tag or status of its outcome. The adapters of release 1.0.0 throw this text. `quote`
+ * replaces only a reply that does not fit, since any line of it may hide a violation.
+ */
+export function unknownReply(reply: string, quote: string = reply): string {
+  const text = reply.length > replyLengthMax ? quote : reply;
+  return `unknown reply ${JSON.stringify(text.slice(0, replyLengthMax))}`;
 }
 
 /** A response as an error quotes it. */

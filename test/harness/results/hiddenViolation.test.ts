@@ -58,6 +58,12 @@ describe('a reply that the adapter does not know', () => {
     }
   });
 
+  it("withholds it if the stale value is not in the last line of a client's output", () => {
+    const error = `503 ${unknownReply('VALUE 1 copies=1\nBye\n', 'Bye')}`;
+    assert.equal(resultsWith([read(null, { error })], counted).valid, 'unknown');
+    assert.equal(unknownReply(`${'Menu\n'.repeat(50)}Bye\n`, 'Bye'), unknownReply('Bye'));
+  });
+
   it('keeps the summary from counting stale reads, if it may hide one', () => {
     const figures = { convergedMs: null, lost: null, staleReads: { stale: 1, reads: 3 } };
     const summaryWith = (reply: string) =>
