@@ -52,7 +52,7 @@ export class Project {
 }
 
 export function isWithin(path: string, folder: string): boolean {
-  return path === folder || posix.normalize(path).startsWith(folder === '/' ? '/' : `${folder}/`);
+  return path === folder || `${posix.normalize(path)}/`.startsWith(folder === '/' ? '/' : `${folder}/`);
 }
 
 /** Copies the program into `scratch`, without the results of earlier runs. Returns the copy. */

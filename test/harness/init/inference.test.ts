@@ -203,6 +203,14 @@ describe('the command of a demonstrated server', () => {
     assert.deepEqual(launchOf(server(`${interpreter} kv.py`), stage()).run, [interpreter, 'kv.py']);
   });
 
+  it('makes a path relative that leads back to the folder', () => {
+    assert.deepEqual(launchOf(server(`./kv --root ${folder()}/scripts/..`), stage()).run, [
+      './kv',
+      '--root',
+      '.',
+    ]);
+  });
+
   it('leaves the folders in which a runtime looks for code where they are', () => {
     const env = { PYTHONPATH: `/tmp/ordeal-none/lib:${folder()}/src`, DB_PATH: '/tmp/ordeal-none/db' };
     const launch = launchOf({ ...server('./kv -cp /tmp/ordeal-none/classes'), env }, stage());
