@@ -12,6 +12,7 @@ import {
   carries,
   hasAny,
   isBetweenNodes,
+  isResponse,
   mayCarry,
   mayCarryUndetected,
   spellsOut,
@@ -27,6 +28,8 @@ export interface Finding {
   readonly isLogged?: boolean;
   /** The node that took over as Raft's leader between the two. */
   readonly successor?: string | undefined;
+  /** The nodes to which the reader sent anything but a response during that read. Undefined if the log has a gap there. */
+  readonly contacted?: readonly string[] | undefined;
   /** Of the value that the witness's read lacks. */
   readonly journey?: Journey | undefined;
   readonly inbound?: Inbound | undefined;
@@ -55,11 +58,19 @@ export function findingOf(witness: Witness, key: string | undefined, sources: So
     isLogged,
     successor: isLogged ? successorIn(lost, find) : undefined,
     isSilent: isComplete && !hasAny(find, 0, isBetweenNodes),
+    contacted: lost && contactedDuring(lost, find),
     inbound: lost && inboundOf(lost, find),
     wasSent: lost && messagesWith(lost, find).length > 0,
     hadEmptyLog: lost && hadEmptyLog(lost, about.journey, sources),
     ...about,
   };
+}
+
+function contactedDuring({ reader }: LostValue, find: FindMessages): readonly string[] | undefined {
+  if (!covers(reader.startNs, reader, find)) return undefined;
+  const during = transitsOf(find(reader.startNs, reader.endNs, isBetweenNodes));
+  const { node } = observationOf(reader);
+  return during.filter((each) => each.from === node && !isResponse(each)).map(({ to }) => to);
 }
 
 /** The messages between nodes that have the value with its key, also in a format that is not understood. */

@@ -48,7 +48,11 @@ const unsyncedWrite = {
 const volatileState = {
   cause: 'volatile-state',
   evidence: [anyOf(missing.wasLostInRestart, inHistory(missing.wasLostInRestart))],
-  mechanism: allOf(missing.isShown(missing.wasLostInRestart), missing.isGoneFromLog),
+  mechanism: allOf(
+    missing.isShown(missing.wasLostInRestart),
+    missing.isGoneFromLog,
+    missing.isAnsweredByCrashed,
+  ),
 } as const;
 
 const staleRules: readonly Rule<stale.Stale>[] = [

@@ -155,6 +155,21 @@ const twins: readonly Twins[] = [
     },
   },
   {
+    cause: 'volatile-state',
+    run: {
+      ...lost,
+      drawing: missed.replace('n3', 'n1'),
+      config: { submission: { folder: '/kv', manifest: { name: 'kv', model: 'eventual', run: [] } } },
+      bands: [band('kill', 'n1', 3, 4)],
+      messages: [sent('n2', 20, {})],
+    },
+    unless: {
+      'the read was passed on to a node that never had the write': {
+        messages: [sent('n2', 6, { key: 'x' }), sent('n2', 20, {})],
+      },
+    },
+  },
+  {
     cause: 'check-then-act',
     run: { drawing: race, kind: 'two-holders', proof: [0, 1] },
     unless: { 'the lock is never checked': { drawing: `${race}  |- x: acquire -> null -|` } },

@@ -123,6 +123,14 @@ function needsNoTrace(violation: Missing): boolean {
   return !hasLeader(violation) && readerHadIt(violation) && crashed(witness.read.node);
 }
 
+/** A program that is only known to be `eventual` may pass a read on to the key's owner. If that did not crash, the reader may still have the value. */
+export function isAnsweredByCrashed({ context, loss, contacted }: Missing): boolean {
+  const { architecture, config } = context;
+  if (architecture !== 'eventual' || config?.submission === undefined) return true;
+  const sources = contacted ?? nodeIds(config.nodes);
+  return sources.every((node) => loss?.crashes.some((band) => hits(band, node)) === true);
+}
+
 /** A Raft node that has reloaded its log also returns nothing, until it commits a new entry and applies the log. */
 export function isGoneFromLog(violation: Missing): boolean {
   const { witness, loss, context, hadEmptyLog } = violation;
