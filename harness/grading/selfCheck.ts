@@ -1,6 +1,5 @@
 /** `sim --test all` for a student: the directed tests that grading would run, with its options and at its pace. */
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import { withFallback } from '../campaign/fallback.ts';
@@ -184,14 +183,12 @@ async function measure(
   const runners = new Scheduler(capacityFor(1, 1));
   let measurement: Measurement | undefined;
   await runners.runAll([plan], signal, async () => {
-    const out = mkdtempSync(join(tmpdir(), 'ordeal-pace-'));
-    const simulator = new Simulator({ runners, signal });
+    const simulator = new Simulator({ runners, signal, isUnmarked: true });
     try {
-      const measured = await simulator.run(trial, { ...plan, out, runs: out });
+      const measured = await simulator.run(trial, { ...plan, out: '', runs: '' });
       if (!('whyNot' in measured)) measurement = { trial: measured, plan };
     } finally {
       await simulator.close();
-      rmSync(out, { recursive: true, force: true });
     }
   });
   return measurement;
