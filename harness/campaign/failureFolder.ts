@@ -32,6 +32,8 @@ export interface Storage {
   readonly limits?: StorageLimits;
   /** Leave the shrinking to a replay. */
   readonly awaitsShrinking?: true;
+  /** Nothing is written before this, so that the folders' order and `latest` do not depend on the workers' speed. */
+  readonly turn?: Promise<void>;
 }
 
 /** Returns the folder. Throws HarnessError. */
@@ -39,8 +41,16 @@ export async function writeRunFolder(
   campaign: Campaign<System>,
   options: CampaignOptions,
   run: RecordedRun,
-  { out, spell = (command) => command, language = 'en', limits = usualLimits, awaitsShrinking }: Storage,
+  {
+    out,
+    spell = (command) => command,
+    language = 'en',
+    limits = usualLimits,
+    awaitsShrinking,
+    turn,
+  }: Storage,
 ): Promise<string> {
+  await turn;
   const { history, scenario } = run;
   // A folder is read apart from its campaign, so it needs all the evidence itself.
   const { inCampaign: _, ...plan } = asPlayed(planScenario(campaign, scenario), history);

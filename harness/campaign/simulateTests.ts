@@ -4,7 +4,7 @@ import { UsageError } from '../contract/exit.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { withCaveat, withFallback } from './fallback.ts';
-import { storeFirstFinding, type FindingOptions } from './findings.ts';
+import { storeFirstFinding } from './findings.ts';
 import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
@@ -32,6 +32,8 @@ export interface TestsOptions extends SimOptions {
   readonly firstTitles?: readonly string[];
   /** The caller tells only the first failure in full. The others are stored whole, and shrunk when they are replayed. */
   readonly shrinksOnlyFirst?: boolean;
+  /** Called with the first test that fails, when those before it have been reported, and without waiting for its run to be stored. */
+  readonly onFirstFailedTest?: (title: string) => void;
 }
 
 interface FinishedTest {
@@ -66,23 +68,47 @@ export async function simulateTests(
     throw new UsageError(`--test defines its own operations and faults: omit ${unused ?? '--shard'}`);
   const otherRelease = otherReleaseWarning(options.profile);
   if (otherRelease !== undefined) options.onWarning?.(otherRelease);
-  const { firstTitles = [], shrinksOnlyFirst, shrink, signal } = options;
+  const { firstTitles = [], signal } = options;
   const first = chosen?.[0];
   return Workers.use(first ? optionsOf(first, options) : options, signal, async (workers) => {
     const all: readonly ChosenTest[] = chosen ?? workers.tests.map((test) => ({ test, title: test }));
     const rank = ({ title }: ChosenTest): number => (firstTitles.includes(title) ? 0 : 1);
     const tests = all.toSorted((one, other) => rank(one) - rank(other));
-    let storing: FindingOptions = options;
-    for (const [{ test, title }, running] of startTests(workers, tests, options)) {
-      const finished = await running;
-      if (finished === undefined) continue;
-      const stored = await storeFirstFinding(finished.result, finished.workers, storing);
-      if (stored.valid === false && shrink && shrinksOnlyFirst)
-        storing = { ...options, awaitsShrinking: true };
-      onResult({ test, ...withCaveat(stored, finished.workers.fallback) }, tests.length, title);
-    }
+    await storeAll(startTests(workers, tests, options), options, (stored, { test, title }) =>
+      onResult({ test, ...stored }, tests.length, title),
+    );
     return tests.length;
   });
+}
+
+/** Failures are recorded side by side, but written and reported in order. */
+async function storeAll(
+  started: ReadonlyMap<ChosenTest, Promise<FinishedTest | undefined>>,
+  options: TestsOptions,
+  report: (result: SimResult, chosen: ChosenTest) => void,
+): Promise<void> {
+  const { shrink, shrinksOnlyFirst, onFirstFailedTest } = options;
+  let hasFailed = false;
+  let reported = Promise.resolve();
+  try {
+    for (const [chosen, running] of started) {
+      const finished = await running;
+      if (finished === undefined) continue;
+      const { result, workers } = finished;
+      const isFirstFailure: boolean = result.valid === false && !hasFailed;
+      const turn = isFirstFailure ? reported.then(() => onFirstFailedTest?.(chosen.title)) : reported;
+      const later = hasFailed && shrink && shrinksOnlyFirst && ({ awaitsShrinking: true } as const);
+      const storing = storeFirstFinding(result, workers, { ...options, ...later, turn });
+      hasFailed ||= isFirstFailure;
+      reported = Promise.all([storing, turn]).then(([stored]) =>
+        report(withCaveat(stored, workers.fallback), chosen),
+      );
+      // It surfaces below.
+      reported.catch(() => undefined);
+    }
+  } finally {
+    await reported;
+  }
 }
 
 function optionsOf(chosen: ChosenTest, common: SimOptions): SimOptions {

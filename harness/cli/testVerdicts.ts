@@ -23,9 +23,16 @@ export class TestVerdicts {
   private readonly language: Language;
   private readonly verdicts: Validity[] = [];
   private readonly warnings = new Set<string>();
+  private isAnnounced = false;
 
   constructor(language: Language) {
     this.language = language;
+  }
+
+  /** The headline of the first failure, which has to be added next. Its details take longer than its verdict. */
+  announceFailure(name: string): string {
+    this.isAnnounced = true;
+    return paragraph(false, sharedWords[this.language].testFailed(name), []);
   }
 
   /** Returns the text to print. The first test without a verdict is told in full too, unless one has failed. */
@@ -40,7 +47,8 @@ export class TestVerdicts {
       return paragraph(valid, words.testPassed(name), unsaid);
     }
     const title = valid === false ? words.testFailed(name) : words.testUnknown(name);
-    if (isFirst) return paragraph(valid, title, details);
+    const whole = paragraph(valid, title, details);
+    if (isFirst) return this.isAnnounced ? whole.slice(whole.indexOf('\n') + 1) : whole;
     const why = truncated(reason.split('\n')[0]!, reasonLengthMax);
     const line = command === undefined ? why : withCommand(why, command, language);
     return `${marked(valid, legible(title))}: ${legible(line)}`;

@@ -57,9 +57,13 @@ export async function printTests(
     const whole = [...ended.details, ...seedCommandLines(result, language)];
     cases.push(caseOfText(name, result.valid, secondsOf(result), whole.join('\n')));
   };
+  const onFirstFailedTest = (name: string): void => {
+    clearStatus();
+    print(verdicts.announceFailure(name));
+  };
   const { tests, notes } = await selfCheckFor(options);
   const count = await simulateTests(
-    { ...options, firstTitles, shrinksOnlyFirst: isForPeople },
+    { ...options, firstTitles, shrinksOnlyFirst: isForPeople, ...(!json && { onFirstFailedTest }) },
     onResult,
     tests,
   );

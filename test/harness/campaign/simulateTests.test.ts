@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, cpSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { refusalCaveatOf } from '../../../harness/campaign/fallback.ts';
 import type { SimOptions } from '../../../harness/campaign/simulate.ts';
@@ -43,6 +43,25 @@ describe('all directed tests in virtual time', () => {
       [3, 3],
       [10, 10],
     ]);
+  });
+
+  it('name the first failure before it is stored, and store the others in order on several workers', async () => {
+    const chosen = ['a', 'b', 'c'].map((title) => ({ test: 'forgets-after-kill', title }));
+    const told: string[] = [];
+    const tell = (what: string): unknown =>
+      told.push(`${what}: ${readdirSync(folder()).filter((name) => /^\d/.test(name)).length}`);
+    const options = { model: 'quorum', bug: 'ack-before-write', test: 'all', jobs: 2, out: folder() };
+    await simulateTests(
+      {
+        ...options,
+        shrink: true,
+        shrinksOnlyFirst: true,
+        onFirstFailedTest: (title) => tell(`first ${title}`),
+      },
+      (_result, _count, title) => tell(title),
+      chosen,
+    );
+    assert.deepEqual(told, ['first a: 0', 'a: 1', 'b: 2', 'c: 3']);
   });
 
   itLong('fall back one by one', async function () {
