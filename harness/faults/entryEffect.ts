@@ -63,6 +63,7 @@ const internal = [
   'outlastsWriteMs',
   'outlastsLeaderMs',
   'eachNode',
+  'replacesRepeats',
   'untilServed',
   'sparesEnd',
   'erases',

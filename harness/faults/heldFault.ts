@@ -2,7 +2,8 @@
  * A held fault keeps a node away until the others serve, however long the system's timeouts are. Its entry starts at the time
  * limit, and its duration is only a limit. harness/run/absences executes it.
  *
- * - With the parameter `eachNode`, every node has a turn.
+ * - With the parameter `eachNode`, every node has a turn. With `replacesRepeats` too, the turns may start earlier, in place of
+ *   situations that have already arisen.
  * - With `outlastsLeaderMs`, only the leader is removed, and returns that long after it was replaced. That is for systems whose
  *   nodes have roles.
  * - With `untilServed`, a disk fails until the other nodes accept a write.
@@ -11,6 +12,7 @@ import type { RunConfig } from '../contract/config.ts';
 import { holdLimitSeconds } from '../contract/failover.ts';
 import type { DeclaredFault, ScheduleEntry } from '../contract/schedule.ts';
 import { splitFaults } from './briefFaults.ts';
+import { isOfSituation } from './situationEntries.ts';
 import { isBadDisk } from '../contract/diskTrouble.ts';
 
 /** Time for clients to reach the new leader while the old one is still away. */
@@ -112,8 +114,9 @@ export function absenceEntries(
 ): readonly ScheduleEntry[] {
   const possible = removals.filter(({ fault }) => faults.includes(fault));
   const ways = possible.slice(0, possible[0]?.fault === 'partition' ? 2 : 1);
+  const timing = config.schedule.some(isOfSituation) && { replacesRepeats: true };
   return heldEntries(ways, config).map((entry) => {
     const { shape: _, target: __, outlastsLeaderMs: ___, ...params } = entry.params;
-    return { ...entry, durationMs: limitMs, params: { ...params, eachNode: true } };
+    return { ...entry, durationMs: limitMs, params: { ...params, eachNode: true, ...timing } };
   });
 }

@@ -62,7 +62,7 @@ export class RunParts implements DirectedRun {
   readonly recovery: Recovery;
   /** If set, drives the main phase instead of the generator and the schedule. */
   readonly director: Director | undefined;
-  /** They inject faults beside the workload: situations until the time limit, and absences after it. */
+  /** They inject faults beside the workload: first situations, and then absences. */
   readonly scripts: readonly (SituationPlayer | Absences)[];
   readonly absences: Absences | undefined;
   readonly overtime: Overtime | undefined;
@@ -99,8 +99,10 @@ export class RunParts implements DirectedRun {
     this.routeCheck = new RouteCheck({ port, requests, clients, timeoutMs: timings.attemptTimeoutMs });
     this.recovery = this.createRecovery();
     this.director = options.lead?.(this);
-    const situations = config.schedule.some(isOfSituation) ? new SituationPlayer(this, options) : undefined;
     this.absences = config.schedule.some(isHeld) ? new Absences(this, options) : undefined;
+    const situations = config.schedule.some(isOfSituation)
+      ? new SituationPlayer(this, options, this.absences)
+      : undefined;
     this.scripts = [situations, this.absences].filter((script) => script !== undefined);
     this.overtime = overtimeMs === undefined || this.director ? undefined : new Overtime(config, overtimeMs);
     this.states = this.watchStates();

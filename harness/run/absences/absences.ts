@@ -1,8 +1,8 @@
 /**
- * Takes each node away in turn, after the time limit and under load. The run need not know who leads, or whether anybody does:
- * if one node matters more than the others, its turn comes.
+ * Takes each node away in turn, after the other faults and under load. The run need not know who leads, or whether anybody does:
+ * if one node matters more than the others, its turn comes. The time limit cuts no turn short.
  *
- *   time limit |== n1 away ====== the others serve ==|-- n1 returns --|== n2 away ==|-- n2 returns --| … heal
+ *   faults … |== n1 away ====== the others serve ==|-- n1 returns --|== n2 away ==|-- n2 returns --| … heal
  *
  * Some writes wait at the absent node until it is back. A leader that was replaced meanwhile may acknowledge them only then.
  *
@@ -21,6 +21,7 @@ import { ordinaryPace } from '../../contract/pace.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { holdsDisk, holdsLeader, isHeld, isOfAbsences } from '../../faults/heldFault.ts';
+import { isOfSituation } from '../../faults/situationEntries.ts';
 import { awaitRestarts, FaultSteps, record, type StartedFault } from '../actions.ts';
 import type { DirectedRun } from '../director.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
@@ -36,6 +37,8 @@ const stepMs = 100;
 const vainMax = 2;
 /** Timers are drawn at random, so a node stays away this much longer than the longest takeover so far. */
 const timerMargin = 1.25;
+/** A turn in which the others serve at once takes about this many paces. Few situations take longer. */
+const turnPaces = 3;
 
 /** More than a turn spends on anything but the wait for the others: restarts, the proof of a stall, and the return. */
 const turnOverheadMs = 600_000;
@@ -60,11 +63,13 @@ interface Turn {
 /** At most one node is away at a time, and it has returned before the next turn begins. The run heals only once `isDone`, or is cut short. */
 export class Absences {
   private isDone = false;
+  private isEarly = false;
   private isSurveyed = false;
   private readonly run: DirectedRun;
   private readonly options: RunnerOptions;
   private readonly steps: FaultSteps;
   private readonly reactions: Reactions;
+  private readonly entries: readonly ScheduleEntry[];
   private readonly script: Waits;
   /** The longest that the others have needed before they served. */
   private longestMs = 0;
@@ -80,7 +85,23 @@ export class Absences {
     this.options = options;
     this.steps = new FaultSteps(run);
     this.reactions = new Reactions({ ...options, run, mayFailOver: true, isDelayed: () => false });
-    this.script = this.playAll(options.config.schedule.filter(isHeld));
+    const { schedule, timeLimitSeconds } = options.config;
+    // A shorter time limit cuts off these entries of a saved schedule, like any others.
+    this.entries = schedule.filter((entry) => isHeld(entry) && entry.atMs <= timeLimitSeconds * 1000);
+    this.script = this.playAll();
+  }
+
+  /** Starts the turns now if they would no longer fit into the time limit after another situation. Returns whether it did. */
+  startIfDue(): boolean {
+    const { schedule, nodes } = this.options.config;
+    const entry = this.entries.find(({ params }) => params['replacesRepeats'] === true);
+    const nowMs = this.run.port.elapsedMs();
+    const turnMs = turnPaces * this.reactions.paceMs;
+    if (entry === undefined || nowMs + (nodes + 1) * turnMs < entry.atMs) return false;
+    // A timed fault could keep the others from serving, which would be held against them.
+    const timed = schedule.filter((one) => !isHeld(one) && !isOfSituation(one));
+    this.isEarly = timed.every(({ atMs, durationMs }) => atMs + durationMs + turnMs < nowMs);
+    return this.isEarly;
   }
 
   /** Takes every step that is possible now. Returns when to call again if nothing happens earlier. */
@@ -107,15 +128,14 @@ export class Absences {
     this.run.clients.endWaiting(this.run.port.nowNs);
   }
 
-  private *playAll(held: readonly ScheduleEntry[]): Waits {
+  private *playAll(): Waits {
+    const { entries } = this;
     const { port } = this.run;
     const { config, description } = this.options;
     const limitMs = config.timeLimitSeconds * 1000;
-    // A shorter time limit cuts off these entries of a saved schedule, like any others.
-    const entries = held.filter(({ atMs }) => atMs <= limitMs);
     const [first, ...further] = entries.filter(isOfAbsences);
     if (first !== undefined) {
-      yield* sleepUntil(port, port.atMs(first.atMs));
+      yield* waitUntil(port, () => this.isEarly, port.atMs(first.atMs));
       yield* this.playRound(first);
       // The run's other faults were then too short to bring about a takeover.
       const allowedSeconds = Math.max(
@@ -297,6 +317,8 @@ export class Absences {
     const { wait } = stage;
     yield* awaitRestarts(this.run);
     yield* wait.elapse(Math.max(1, Math.min(neededMs, absenceLimits.returnMs) / wait.paceMs));
+    // A write that the node has turned away would otherwise be retried there until the wait is over.
+    if (this.options.isLive === true) stage.releaseClients();
     yield* wait.until(() => !clients.isWaiting, Math.min(2, absenceLimits.returnMs / wait.paceMs));
     clients.endWaiting(port.nowNs);
     stage.releaseClients();

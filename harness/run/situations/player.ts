@@ -5,7 +5,7 @@
  *
  * Before each turn, the whole cluster gets time to serve again. A turn counts only if it did, and if clients tried to write
  * during the turn. A turn whose situation cannot arise yet lets the others go first. If the turns run out, they repeat with
- * other nodes.
+ * other nodes. Once every situation has arisen, the absences may take the rest of the time.
  */
 import { createPrng } from '../../base/prng.ts';
 import type { Op } from '../../contract/event.ts';
@@ -16,6 +16,7 @@ import { losesMemory } from '../../faults/intervals.ts';
 import { isOfSituation, turnsIn, type Turn } from '../../faults/situationEntries.ts';
 import { specOfWorkload } from '../../generator/workload.ts';
 import { writesIn } from '../../generator/writes.ts';
+import type { Absences } from '../absences/absences.ts';
 import { awaitRestarts, FaultSteps, record } from '../actions.ts';
 import type { DirectedRun } from '../director.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
@@ -31,15 +32,18 @@ export class SituationPlayer {
   private readonly options: RunnerOptions;
   private readonly steps: FaultSteps;
   private readonly reactions: Reactions;
+  private readonly absences: Absences | undefined;
   private readonly script: Waits;
+  private readonly arisen = new Set<SituationName>();
   private stage: Stage | undefined;
   /** Of the turn that has yet to end. */
   private record: TurnRecord | undefined;
 
-  constructor(run: DirectedRun, options: RunnerOptions) {
+  constructor(run: DirectedRun, options: RunnerOptions, absences: Absences | undefined) {
     const { config } = options;
     this.run = run;
     this.options = options;
+    this.absences = absences;
     this.steps = new FaultSteps(run);
     this.reactions = new Reactions({
       ...options,
@@ -87,6 +91,8 @@ export class SituationPlayer {
     const isReady = (turn: Turn): boolean => this.canArise(turn) || hasOwnFault(turn, turns);
     for (;;) {
       const hasServed = yield* this.recover();
+      const haveAllArisen = turns.filter(isReady).every(({ situation }) => this.arisen.has(situation));
+      if (haveAllArisen && this.absences?.startIfDue() === true) return;
       if (!waiting.some(isReady)) {
         waiting = [...turns];
         pass++;
@@ -120,7 +126,10 @@ export class SituationPlayer {
     this.record = this.startRecord(name);
     const isSeen = yield* situations[name].play(stage);
     const hasArisen = isSeen && hasServed && !stage.isSpoiled && reactions.invokedWrites > invokedWrites;
-    if (hasArisen) record(run, { f: situationEvents.arose, value: { name } });
+    if (hasArisen) {
+      this.arisen.add(name);
+      record(run, { f: situationEvents.arose, value: { name } });
+    }
     this.record.onPlayed(hasArisen);
   }
 

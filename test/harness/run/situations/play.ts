@@ -7,9 +7,8 @@ import type { Op } from '../../../../harness/contract/event.ts';
 import { faultEventsIn, type FaultEvent } from '../../../../harness/contract/faultEvent.ts';
 import type { Recorded } from '../../../../harness/contract/recorded.ts';
 import type { Results } from '../../../../harness/contract/results.ts';
-import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import type { NodeView } from '../../../../harness/contract/watcher.ts';
-import { planRun } from '../../../../harness/engine/plan.ts';
+import { planRun, type PlanSettings } from '../../../../harness/engine/plan.ts';
 import type { JudgedPlan } from '../../../../harness/results/judge.ts';
 import { Runner } from '../../../../harness/run/runner.ts';
 import type { RunnerOptions } from '../../../../harness/run/runnerOptions.ts';
@@ -26,7 +25,7 @@ export interface Played {
 }
 
 /** With `only`, that situation is repeated for five seconds. `isLive` gives the run what it has on real processes. */
-export function play(settings: RunSettings, only?: string, isLive = false): Played {
+export function play(settings: PlanSettings, only?: string, isLive = false): Played {
   const target = simulatedReference({ model: 'raft', seed: 1, rate: only ? 300 : 60, ...settings });
   const showsLogs = isLive && target.model.leaderless !== true;
   const state = showsLogs ? { logExtent: () => undefined } : undefined;

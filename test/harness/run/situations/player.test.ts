@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { situationReports } from '../../../../harness/results/situations.ts';
 import { situationFacts } from '../../../../reports/data/situations.ts';
-import { play } from './play.ts';
+import { play, type Played } from './play.ts';
 
 describe('situations', () => {
   for (const settings of [
@@ -13,7 +13,7 @@ describe('situations', () => {
     { model: 'causal' },
   ])
     it(`all arise, end in time and accuse nobody: ${JSON.stringify(settings)}`, () => {
-      const { results, events } = play(settings);
+      const { results, events, history } = play(settings);
       assert.equal(results.valid, true, results.reasons.join());
       assert.deepEqual(
         Object.entries(results.situations!).filter(([, { arose }]) => arose === 0),
@@ -22,10 +22,11 @@ describe('situations', () => {
       const starts = events.filter((event) => event.kind === 'start');
       const stops = events.filter(({ kind }) => kind === 'stop');
       assert.equal(new Set(starts.map(({ entry }) => entry)).size, stops.length);
-      // Each node is taken away after the time limit, when every situation is over.
-      const startsInTime = starts.filter(({ timeNs }) => timeNs < 30e9);
-      const stopsInTime = stops.filter(({ timeNs }) => timeNs < 30e9);
-      assert.ok(starts[0].timeNs >= 2e9);
+      // Each node is taken away when every situation is over.
+      const end = history.findLast(({ f }) => f === 'situation-ended');
+      const startsInTime = starts.filter(({ index }) => index < end.index);
+      const stopsInTime = stops.filter(({ index }) => index < end.index);
+      assert.ok(starts[0].timeNs >= 2e9 && end.timeNs < 30e9);
       assert.equal(new Set(startsInTime.map(({ entry }) => entry)).size, stopsInTime.length);
     });
 
@@ -116,5 +117,58 @@ describe('situations', () => {
     const arose = (seen: number) =>
       situationReports(config, events, { 'links-used': [{ seen, due: 0 }] })['long-split'].arose;
     assert.deepEqual([arose(1), arose(0)], [1, 0]);
+  });
+});
+
+describe('the absences after the situations', () => {
+  const quick = { model: 'quorum', rate: 30 };
+  /** When each node was taken away and was back. */
+  const absencesIn = ({ events }: Played) =>
+    events
+      .filter((event) => event.kind === 'absence')
+      .map(({ timeNs, awayMs }) => ({ fromMs: timeNs / 1e6 - awayMs, toMs: timeNs / 1e6 }));
+  const beginsMs = (run: Played) => absencesIn(run)[0].fromMs;
+
+  it('take the place of repeated situations, and end within the time limit', () => {
+    const run = play({ rate: 100 }, undefined, true);
+    assert.equal(run.results.valid, true);
+    assert.ok(Object.values(run.results.situations).every(({ arose }) => arose > 0));
+    assert.equal(absencesIn(run).length, 5);
+    assert.ok(absencesIn(run).at(-1).toMs < 29_000);
+  });
+
+  it('leave a quick system most of its repeats', () => {
+    const ms = beginsMs(play(quick));
+    assert.ok(ms > 26_000 && ms < 29_000, String(ms));
+  });
+
+  it('follow the time limit, and outlast the timers, if a slow system has not been through every situation', () => {
+    const run = play({ nodes: 3, rate: 20, set: ['electionTimeoutMs=1200'] });
+    assert.equal(absencesIn(run).length, 3);
+    for (const { fromMs, toMs } of absencesIn(run)) assert.ok(fromMs >= 30_000 && toMs - fromMs >= 2400);
+  });
+
+  it('wait for the timed faults', () => {
+    const { schedule } = play(quick).config;
+    const clock = { ...schedule[0], id: schedule.length, fault: 'clock', atMs: 20_000, durationMs: 9000 };
+    const entries = [...schedule, { ...clock, params: { target: 'all', offsetMs: 1, driftMs: 0 } }];
+    assert.ok(beginsMs(play({ ...quick, entries })) >= 30_000);
+  });
+
+  it('keep their time in a stored schedule, also one of an earlier release', () => {
+    const run = play(quick);
+    const { schedule } = run.config;
+    assert.equal(beginsMs(play({ ...quick, entries: schedule })), beginsMs(run));
+    const entries = schedule.map(({ params: { replacesRepeats: _, ...params }, ...entry }) => ({
+      ...entry,
+      params,
+    }));
+    assert.ok(beginsMs(play({ ...quick, entries })) >= 30_000);
+  });
+
+  it('are cut off by a shorter time limit, and then take no time from the situations', () => {
+    const run = play({ ...quick, entries: play(quick).config.schedule, timeLimit: 29 });
+    assert.deepEqual(absencesIn(run), []);
+    assert.ok(run.history.findLast(({ f }) => f === 'situation-ended').timeNs > 28.9e9);
   });
 });

@@ -115,8 +115,11 @@ describe('the story of a default run', () => {
   it('gives each turn a time that holds its faults, and that no other turn has', () => {
     const spans = situationSpans(run.history);
     assert.ok(spans.every((span, at) => at === 0 || spans[at - 1].endNs <= span.startNs));
-    // Each node is taken away after the time limit, outside any turn.
-    const timed = run.history.filter(({ timeNs }) => timeNs < run.config.timeLimitSeconds * 1e9);
+    // Each node is taken away after the last turn.
+    const timed = run.history.slice(
+      0,
+      run.history.findLastIndex(({ f }) => f === 'situation-ended'),
+    );
     for (const { fromNs, toNs } of bandsOf(timed, Infinity))
       assert.ok(spans.some(({ startNs, endNs }) => startNs <= fromNs + 1e6 && toNs <= endNs));
   });
