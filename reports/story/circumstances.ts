@@ -9,6 +9,7 @@ import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import type { InternalFailure, Results } from '../../harness/contract/results.ts';
 import { situationEvents } from '../../harness/contract/situation.ts';
+import { absenceTitle } from '../data/absences.ts';
 import { atSeconds } from '../data/format.ts';
 import { situationSpans, type SituationSpan } from '../data/situationSpans.ts';
 import { situationTitle } from '../data/situations.ts';
@@ -121,8 +122,13 @@ function placeOf(events: readonly Op[], timeNs: number, language: Language): str
   const words = texts[language];
   const spans = situationSpans(events);
   if (spans.length === 0) return undefined;
-  if (timeNs >= absencesStartNs(events))
-    return isHealedBy(events, timeNs) ? words.afterHealing : words.amidAbsences;
+  if (timeNs >= absencesStartNs(events)) {
+    if (isHealedBy(events, timeNs)) return words.afterHealing;
+    // The absences may be over well before the time limit.
+    const last = faultEventsIn(events).findLast(({ kind }) => kind === 'start' || kind === 'absence');
+    const isOver = last?.kind === 'absence' && last.timeNs < timeNs;
+    return isOver ? words.after(absenceTitle(last.node, language)) : words.amidAbsences;
+  }
   const span = spans.findLast(({ startNs }) => startNs <= timeNs);
   if (span === undefined) return words.beforeAll;
   const title = situationTitle(span.name, language)!;

@@ -228,7 +228,7 @@ describe('the search in the simulator', () => {
   });
 });
 
-describe('the situation of a moment after the time limit', () => {
+describe('the situation of a moment after the last turn', () => {
   const events = [
     ...turn('leader-pauses', 1, 3),
     ...fault('partition', 1, 'n1', 30, 32),
@@ -239,6 +239,7 @@ describe('the situation of a moment after the time limit', () => {
   for (const [seconds, place] of [
     [10, /after “paused leader”/],
     [31, /while each node was taken away in turn/],
+    [34, /after “without n1”/],
     [36, /after all faults were healed/],
   ] as const)
     it(`at ${seconds} s is ${place.source}`, () => {
