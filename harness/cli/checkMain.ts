@@ -6,4 +6,4 @@ import { withLanguage } from './language.ts';
 const commandNamed = (): Promise<ReturnType<typeof checkCommand>> =>
   Promise.resolve(withLanguage(checkCommand()));
 
-runCommandLine({ commandNamed, overview: () => Promise.resolve('') });
+runCommandLine({ commandNamed, overview: () => '' });

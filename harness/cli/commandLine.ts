@@ -90,25 +90,25 @@ export interface Commands {
   /** Throws UsageError for an unknown name. */
   readonly commandNamed: (name: string, args: readonly string[]) => Promise<Command>;
   /** The output of `--help` without a command. */
-  readonly overview: () => Promise<string>;
+  readonly overview: () => string;
   /** What the user probably meant by an unknown flag. */
   readonly intendedFlag?: (typed: string, command: Command) => string | undefined;
 }
 
 async function run(commands: Commands, words: readonly string[], language: Language): Promise<void> {
   const [name, ...args] = commandFirst(words);
-  const overview = async (): Promise<string> => translatedPage(await commands.overview(), language);
+  const overview = (): string => translatedPage(commands.overview(), language);
   const [topic] = commandFirst(args);
   if (name === 'help' && topic !== undefined) return run(commands, [topic, '--help'], language);
   if (['--version', '-V', '-v'].includes(name ?? '')) return void process.stdout.write(`${release()}\n`);
-  if (['--help', '-h', 'help'].includes(name ?? '')) return print(spelled(await overview()));
+  if (['--help', '-h', 'help'].includes(name ?? '')) return print(spelled(overview()));
   if (name === undefined) {
-    printNote(spelled(await overview()));
+    printNote(spelled(overview()));
     process.exitCode = exitCodes.usage;
     return;
   }
   if (name.startsWith('-'))
-    throw new UsageError(`${translated('a command is missing.', language)}\n\n${await overview()}`);
+    throw new UsageError(`${translated('a command is missing.', language)}\n\n${overview()}`);
   const command = await commands.commandNamed(name, args);
   prepare(command, commands, language);
   const script = command.name();

@@ -6,6 +6,7 @@ import { unknownName } from '../text/choice.ts';
 import { intendedCommands } from './guesses.ts';
 import { withVersionWarning } from './handoutVersion.ts';
 import { withLanguage } from './language.ts';
+import { purposes } from './purposes.ts';
 
 /** Commands are loaded lazily, to keep startup fast. */
 const loaders: Readonly<Record<string, () => Promise<Command>>> = {
@@ -34,7 +35,7 @@ const loaders: Readonly<Record<string, () => Promise<Command>>> = {
 };
 
 /** The commands for users, in the order of the help. */
-export const commandNames = Object.keys(loaders).filter((name) => !name.startsWith('bench-'));
+export const commandNames = Object.keys(purposes);
 
 /** Also accepts the names of npm scripts, such as bench:harness. Throws UsageError for an unknown name. */
 export async function commandNamed(name: string, args: readonly string[] = []): Promise<Command> {

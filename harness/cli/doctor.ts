@@ -34,6 +34,7 @@ import type { Language } from '../contract/language.ts';
 import { flag } from './sharedFlags.ts';
 import { stopOnSignals } from './stopOnSignals.ts';
 import { print } from './terminal.ts';
+import { purposes } from './purposes.ts';
 
 /**
  * One line of the diagnosis. `note` affects only optional features; `bad` breaks runs or invalidates measurements.
@@ -62,7 +63,7 @@ const programs = [
 
 export function doctorCommand(): Command {
   return new Command('doctor')
-    .description('Check which features this machine supports, or the connection to a program')
+    .description(purposes.doctor)
     .argument('[dir]', "the program's folder")
     .addOption(flag('json'))
     .action(async (folder: string | undefined, _: unknown, command: Command) => {

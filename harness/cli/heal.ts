@@ -6,6 +6,7 @@ import { phraseIn, message, type Phrase } from '../contract/messages/index.ts';
 import { healHostsOf, type Healing } from '../engine/heal.ts';
 import { flag } from './sharedFlags.ts';
 import { clearStatus, print, showStatus } from './terminal.ts';
+import { purposes } from './purposes.ts';
 
 const epilogue = `
 Examples:
@@ -24,7 +25,7 @@ interface Flags {
 
 export function healCommand(): Command {
   return new Command('heal')
-    .description("Undo any fault that remains on a test's hosts")
+    .description(purposes.heal)
     .argument('<file>', 'a test with hosts')
     .addOption(flag('set', { help: 'an option of the test, if its hosts depend on it' }))
     .addHelpText('after', epilogue)

@@ -28,6 +28,7 @@ import { commonFlags, flag } from './sharedFlags.ts';
 import { spelled } from './spelling.ts';
 import { stopOnSignals } from './stopOnSignals.ts';
 import { print, printNote } from './terminal.ts';
+import { purposes } from './purposes.ts';
 
 type Flags = InitSettings & {
   readonly force?: boolean;
@@ -52,7 +53,7 @@ export function initCommand(): Command {
   const list = (text: string): string[] => text.split(',').map((item) => item.trim());
   const repeated = (text: string, earlier: readonly string[] = []): string[] => [...earlier, text];
   return new Command('init')
-    .description('Create a submission.json for your program, then try a write and a read')
+    .description(purposes.init)
     .argument('[dir]', "the program's folder", '.')
     .optionsGroup(commonFlags)
     .addOption(

@@ -32,6 +32,7 @@ import { workloadLines, workloadsOf, workloadTable } from '../engine/workloadSup
 import { applicableFaults } from '../engine/faultChoice.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { print } from './terminal.ts';
+import { purposes } from './purposes.ts';
 
 interface Entry {
   readonly name: string;
@@ -239,7 +240,7 @@ async function asJson(): Promise<unknown> {
 
 export function listCommand(): Command {
   return new Command('list')
-    .description('List models, options, bugs, workloads, faults and guarantees')
+    .description(purposes.list)
     .argument('[name]', `show the details of this name, or of: ${Object.keys(topics).join(', ')}`)
     .addOption(flag('json'))
     .action(async (name: string | undefined, _: unknown, command: Command) => {

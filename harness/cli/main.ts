@@ -7,13 +7,12 @@ import { projectFile } from '../build/projectFile.ts';
 import { runCommandLine } from './commandLine.ts';
 import { commandNamed, commandNames } from './commands.ts';
 import { intendedFlag } from './guesses.ts';
+import { purposes } from './purposes.ts';
 
 /** The top-level `--help`, which lists each command with its description. */
-async function overview(): Promise<string> {
+function overview(): string {
   const width = Math.max(...commandNames.map((name) => name.length)) + 2;
-  const lines = await Promise.all(
-    commandNames.map(async (name) => `  ${name.padEnd(width)}${(await commandNamed(name)).description()}`),
-  );
+  const lines = Object.entries(purposes).map(([name, purpose]) => `  ${name.padEnd(width)}${purpose}`);
   return `Usage: npm run COMMAND -- [path] [options]
 
 Commands:

@@ -11,6 +11,7 @@ import { message } from '../contract/messages/index.ts';
 import { listRuns } from '../engine/runIndex.ts';
 import { runPaths } from '../store/runFolder.ts';
 import { print, printNote } from './terminal.ts';
+import { purposes } from './purposes.ts';
 
 /** A browser that still runs after this long has started. */
 const startMs = 1000;
@@ -30,7 +31,7 @@ Examples:
 
 export function openCommand(): Command {
   return new Command('open')
-    .description('Show a report in the browser, by default the latest')
+    .description(purposes.open)
     .argument('[run]', 'the folder of a run, a benchmark or a grading, or a folder of runs')
     .addHelpText('after', examples)
     .action(async (run: string | undefined, { language }: { readonly language: Language }) => {

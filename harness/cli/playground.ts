@@ -10,6 +10,7 @@ import { makeFolder } from '../store/makeFolder.ts';
 import { languageFlag } from './language.ts';
 import { flag } from './sharedFlags.ts';
 import { print } from './terminal.ts';
+import { purposes } from './purposes.ts';
 
 interface Flags {
   readonly out?: string;
@@ -29,7 +30,7 @@ Manual: harness/docs/models.md`;
 
 export function playgroundCommand(): Command {
   return new Command('playground')
-    .description('Write a web page with a live cluster that you can break by hand')
+    .description(purposes.playground)
     .addOption(flag('out', { value: 'file', help: 'where to write the page', byDefault: defaultFile }))
     .addOption(languageFlag("language in which the page opens (default: the browser's)").default(undefined))
     .addHelpText('after', examples)

@@ -9,6 +9,7 @@ import { listRuns, writeRunIndex } from '../engine/runIndex.ts';
 import { flag } from './sharedFlags.ts';
 import { columnsOf, print } from './terminal.ts';
 import { clipped, widthOf } from './wrap.ts';
+import { purposes } from './purposes.ts';
 
 /** The index page and `--json` list all runs. */
 const printedMax = 20;
@@ -33,7 +34,7 @@ const runsWords: ByLanguage<typeof english> = {
 
 export function runsCommand(): Command {
   return new Command('runs')
-    .description('List past runs, and write a sortable index.html next to them')
+    .description(purposes.runs)
     .argument('[folder]', 'the folder that holds the runs', 'runs')
     .addOption(flag('json', { help: 'print all runs as JSON, newest first' }))
     .action(

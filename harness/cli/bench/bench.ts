@@ -36,6 +36,7 @@ import { outcomeText } from './outcome.ts';
 import { localized } from '../../contract/messages/index.ts';
 import { warningLine } from '../words.ts';
 import { benchWords } from './words.ts';
+import { purposes } from '../purposes.ts';
 
 const epilogue = `
 Examples:
@@ -60,7 +61,7 @@ Manual: harness/docs/benchmarks.md`;
 
 export function benchCommand(): Command {
   const command = new Command('bench')
-    .description('Compare latency, throughput, staleness and availability')
+    .description(purposes.bench)
     .argument('[path]', 'your program or test; add --model or --compare to compare it with reference models');
   return addFlags(command, {
     [commonFlags]: [

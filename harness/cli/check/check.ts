@@ -28,6 +28,7 @@ import { describeFile, evidenceOf, headlineOf, verdictLine } from './report.ts';
 import { createReportWriter } from './reportFlag.ts';
 import { unbuffered, type Streams } from './unbuffered.ts';
 import { checkWords } from './words.ts';
+import { purposes } from '../purposes.ts';
 
 interface Flags extends Omit<CheckFileOptions, 'initial'>, OutputFlags {
   readonly initial?: string;
@@ -39,7 +40,7 @@ interface Flags extends Omit<CheckFileOptions, 'initial'>, OutputFlags {
 /** After Ctrl-C, the results so far are printed. Rejected files throw one UsageError once the others are checked. */
 export function checkCommand(streams: Streams = unbuffered): Command {
   return new Command('check')
-    .description('Check recorded histories for consistency violations')
+    .description(purposes.check)
     .usage('[options] <files...>')
     .argument('[files...]', 'history files, run folders, or - for stdin')
     .optionsGroup(commonFlags)

@@ -25,6 +25,7 @@ import { withoutFile } from '../../latency/file.ts';
 import { withBugOptions } from '../../engine/bugNeeds.ts';
 import type { ModelSettings } from '../../contract/runOptions.ts';
 import { requirePosix } from '../../runtime/platform.ts';
+import { purposes } from '../purposes.ts';
 
 interface Flags extends ModelSettings {
   readonly nodes?: number;
@@ -33,7 +34,7 @@ interface Flags extends ModelSettings {
 }
 
 export function clusterCommand(): Command {
-  const command = new Command('cluster').description('Start a reference cluster with an interactive console');
+  const command = new Command('cluster').description(purposes.cluster);
   const basePort = new Option(
     '--base-port <port>',
     'port of n1; n2 uses the next port, and so on (default: any free ports)',

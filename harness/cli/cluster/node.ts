@@ -16,6 +16,7 @@ import { untilSignal } from './untilSignal.ts';
 import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
 import { withBugOptions } from '../../engine/bugNeeds.ts';
 import { requirePosix } from '../../runtime/platform.ts';
+import { purposes } from '../purposes.ts';
 
 interface NodeFlags extends PlacementOptions {
   readonly seed: string;
@@ -44,7 +45,7 @@ ARCHIVO_LOG from the environment. Flags take precedence.
 Manual: harness/docs/models.md`;
 
 export function nodeCommand(): Command {
-  const command = new Command('node').description('Run one reference node in the foreground');
+  const command = new Command('node').description(purposes.node);
   command.optionsGroup('Model:');
   for (const option of modelFlags()) command.addOption(option);
   return command

@@ -36,6 +36,7 @@ import { noticeOf, printNotice, withProgress } from './progress.ts';
 import { inLanguageOfGrades } from './rememberedLanguage.ts';
 import { printGrades, type GradeOutput } from './summary.ts';
 import { noticeWords } from './words.ts';
+import { purposes } from '../purposes.ts';
 
 const examples = `
 Examples:
@@ -52,7 +53,7 @@ Manual: harness/docs/grading.md`;
 
 export function gradeCommand(): Command {
   const command = forwardingFlags(new Command('grade'))
-    .description('Grade submissions against a rubric and explain every lost point')
+    .description(purposes.grade)
     .argument(
       '[submissions...]',
       'folders or archives (.zip, .tar, .tar.gz), a folder of them, or a download from Moodle, Canvas or Gradescope',

@@ -22,6 +22,7 @@ import { addRunFlags, settingsIn } from './flags.ts';
 import { LiveView } from './liveView.ts';
 import { rejectUntested, searchText, verdictText } from './output.ts';
 import { jepsenWords } from './words.ts';
+import { purposes } from '../purposes.ts';
 
 const examples = `
 Examples:
@@ -35,7 +36,7 @@ Exit codes: 0 valid, 1 violation, 2 unknown, 3 the program could not be tested,
 Models, options and bugs: npm run list`;
 
 export function jepsenCommand(): Command {
-  const command = new Command('jepsen').description('Test a cluster of real processes under faults');
+  const command = new Command('jepsen').description(purposes.jepsen);
   return addRunFlags(command)
     .addHelpText('after', examples)
     .argument('[path]', "your program's folder, or a file with your own test")

@@ -26,6 +26,7 @@ import { progressPrinter } from './progress.ts';
 import { printSuite } from './suite.ts';
 import { printCampaign } from './summary.ts';
 import { printTests } from './tests.ts';
+import { purposes } from '../purposes.ts';
 
 interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
   readonly bin?: string;
@@ -39,7 +40,7 @@ const budgetSecondsMax = 7 * 24 * 3600;
 
 export function simCommand(): Command {
   const command = new Command('sim')
-    .description('Simulate many runs in virtual time, each exactly reproducible')
+    .description(purposes.sim)
     .argument('[path]', 'the folder of your program, or a file with your own test')
     .allowExcessArguments(true);
   addMaelstromAliases(addSimFlags(command))
