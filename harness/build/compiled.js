@@ -23,6 +23,8 @@ export const sourceFolders = ['nodes', 'harness', 'workloads', 'reports'];
  * @property {readonly string[]} folders the folders that contain the entries and their imports
  * @property {'esm' | 'cjs'} [format] modules with shared chunks, or single-file programs that include their packages
  * @property {string} [root] defaults to this repository
+ * @property {readonly string[]} [external] further packages that a single-file program loads from node_modules
+ * @property {boolean} [isAlone] nothing else in this process uses the compiler meanwhile
  * @property {() => void} [onStart] called if there is no current output, before the work begins
  */
 
@@ -31,10 +33,12 @@ export const sourceFolders = ['nodes', 'harness', 'workloads', 'reports'];
  * @param {Sources} sources
  * @returns {Promise<string>}
  */
-export function compiled({ entries, folders, format = 'esm', root = projectRoot, onStart }) {
-  return cached({ what: [...entries, format], folders, root }, async (outdir) => {
-    const { build } = await import('esbuild');
-    onStart?.();
+export function compiled({ entries, folders, format = 'esm', root = projectRoot, ...how }) {
+  const external = [...externalPackages, ...(how.external ?? [])];
+  return cached({ what: [...entries, format, ...external], folders, root }, async (outdir) => {
+    const compiler = await import('esbuild');
+    const build = how.isAlone ? buildingAlone(compiler) : compiler.build;
+    how.onStart?.();
     await build({
       ...settingsFor(format),
       absWorkingDir: root,
@@ -43,7 +47,7 @@ export function compiled({ entries, folders, format = 'esm', root = projectRoot,
       outbase: '.',
       // Modules shared by several entries are emitted once.
       splitting: format === 'esm' && entries.length > 1,
-      ...(format === 'esm' ? { packages: 'external', alias: {} } : { external: externalPackages }),
+      ...(format === 'esm' ? { packages: 'external', alias: {} } : { external }),
       // Stack traces point to the sources.
       sourcemap: true,
       sourcesContent: false,
@@ -52,6 +56,23 @@ export function compiled({ entries, folders, format = 'esm', root = projectRoot,
     });
     if (format === 'cjs') escapeNonAscii(outdir);
   });
+}
+
+/**
+ * The compiler's process ends with the build, so it can do without garbage collection, which takes a fifth of its time.
+ * @param {typeof import('esbuild')} compiler
+ * @returns {(options: import('esbuild').BuildOptions) => Promise<unknown>}
+ */
+function buildingAlone({ build, stop }) {
+  return (options) => {
+    const { env } = process;
+    process.env = { ...env, GOGC: 'off' };
+    try {
+      return build(options).finally(() => void stop());
+    } finally {
+      process.env = env;
+    }
+  };
 }
 
 /**

@@ -13,6 +13,9 @@ const programs = {
   replicaMain: 'harness/targets/custom/replicas/replicaMain.ts',
 };
 
+/** They would be a seventh of a command's program, but it leaves runs to a worker. */
+const databaseDrivers = ['ioredis', 'mysql2', 'pg'];
+
 export async function launch() {
   const command = process.argv[2] ?? '';
   ignoreHangUpWithoutTerminal();
@@ -39,7 +42,8 @@ async function compiledProgram(name) {
   // A replica has little time to start, so its small program is compiled with the worker that starts it.
   const entries = isCommand ? [programs[name]] : [programs.workerMain, programs.replicaMain];
   const notice = isCommand && isAnnounced ? { onStart: sayCompiling } : {};
-  const folder = await compiled({ entries, folders: sourceFolders, format: 'cjs', ...notice }).catch(
+  const how = { external: isCommand ? databaseDrivers : [], isAlone: true, ...notice };
+  const folder = await compiled({ entries, folders: sourceFolders, format: 'cjs', ...how }).catch(
     async (error) => (await import('./installed.js')).exitIfNotInstalled(error),
   );
   return join(folder, dirname(programs[name]), `${name}.cjs`);

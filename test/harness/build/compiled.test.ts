@@ -121,6 +121,17 @@ describe('compiled commands', () => {
     assert.equal(userPlaceIn(stack), ' (at /home/ana/test.mjs:3)');
   });
 
+  it("leave the compiler's settings out of the environment, where a Go program would get them", async () => {
+    const { make } = repository("export const said = 'alone';");
+    const { env } = process;
+    const before = env['GOGC'];
+    const root = temporary();
+    await compiled({ entries: ['code/first.ts'], folders: ['code'], format: 'cjs', root, isAlone: true });
+    assert.ok(process.env === env);
+    assert.equal(env['GOGC'], before);
+    assert.equal((await told(await make()))[0], 'alone');
+  });
+
   it('are as readable for other users as any new folder', async () => {
     const folder = await repository("export const said = 'shared';").make();
     assert.equal(statSync(folder).mode, statSync(join(temporary(), 'code')).mode);
