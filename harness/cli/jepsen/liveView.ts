@@ -178,7 +178,7 @@ export class LiveView {
     return this.config.schedule.some((entry) => entry.id === event.entry && !isOfSituation(entry));
   }
 
-  /** After the time limit, each absence has a line too. A fault that is held on the leader alone has none. */
+  /** At the end of a run, each absence has a line too. A fault that is held on the leader alone has none. */
   private isAmidSituations(elapsedMs: number): boolean {
     const { schedule, timeLimitSeconds } = this.config;
     return this.hasSituations && (elapsedMs < timeLimitSeconds * 1000 || schedule.some(isOfAbsences));
