@@ -14,7 +14,7 @@ const hashLength = 12;
 
 let known: string | undefined;
 
-/** The version and a hash of the sources: `1.2.0+5d41402abc4b`. A clone and the package built from it agree. */
+/** The version and a hash of the sources: `2.0.0+5d41402abc4b`. A clone and the package built from it agree. */
 export function codeIdentity(): string {
   known ??= `${release()}+${ownSourceHash().slice(0, hashLength)}`;
   return known;

@@ -23,7 +23,7 @@ import { decidingVerdicts, standingOf } from '../../harness/results/standing.ts'
 import { readConfig, readResults, readStates } from '../../harness/store/runFolder.ts';
 import { temporaryFolder } from '../e2e/folder.ts';
 
-for (const release of ['0.1.0', '1.0.0', '1.1.0', '1.2.0'])
+for (const release of ['0.1.0', '1.0.0', '1.1.0', '1.2.0', '2.0.0'])
   describe(`the files of release ${release}`, function () {
     this.timeout(60_000);
     const folder = temporaryFolder();
