@@ -3,9 +3,23 @@ import { withoutGroupFrames } from './exceptionGroups.ts';
 
 const complaintLines = 5;
 
+/** A call in one of Go's stacks takes two lines. Its name may well be `panic` or `fatal`. */
+const goCall = /^\S.*\n\t.*\.(go|s):\d+.*$/gm;
+const goCrash = /^(panic|fatal error|SIG[A-Z]+): /;
+const goroutine = /^goroutine \d+ .*\]:$/;
+
+/** The end of the output. Go follows the cause of a crash with the stacks of all goroutines, so there the cause is in the middle. */
+export function lastLinesIn(printed: string, count: number): string {
+  const lines = printed.trimEnd().split('\n');
+  const cause = lines.findLastIndex((line) => goCrash.test(line));
+  const isDump = cause >= 0 && lines.slice(cause).some((line) => goroutine.test(line));
+  return (isDump ? lines.slice(0, cause + count / 2) : lines).slice(-count).join('\n');
+}
+
 /** Finds the line that contains the error message. Interpreters print a stack trace and their version after it. */
 export function errorLineIn(printed: string): string {
   const lines = withoutGroupFrames(printed)
+    .replaceAll(goCall, '')
     .split('\n')
     .filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
   const line = lines.findLast(mentionsError) ?? lines.at(-1) ?? '';

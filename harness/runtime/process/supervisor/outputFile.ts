@@ -2,8 +2,11 @@
 import { createWriteStream, statSync, type WriteStream } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { outputBytesMax, truncationNotice } from '../../../contract/trace.ts';
+import { lastLinesIn } from '../../../text/errorLine.ts';
 
-const tailBytesMax = 8 * 1024;
+/** Enough for the stacks of some hundred goroutines. */
+const keptLength = 256 * 1024;
+const tailLengthMax = 8 * 1024;
 const tailLines = 20;
 
 export class OutputFile {
@@ -27,11 +30,12 @@ export class OutputFile {
 
   /** The last lines of output. */
   tail(): string {
-    return this.last.trimEnd().split('\n').slice(-tailLines).join('\n');
+    return lastLinesIn(this.last, tailLines).slice(-tailLengthMax);
   }
 
   private take(chunk: Buffer, bytesMax: number): void {
-    this.last = (this.last + chunk.toString()).slice(-tailBytesMax);
+    this.last += chunk.toString();
+    if (this.last.length > 2 * keptLength) this.last = this.last.slice(-keptLength);
     if (this.bytesLeft <= 0) return;
     this.file.write(chunk.subarray(0, this.bytesLeft));
     this.bytesLeft -= chunk.length;

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { OutputFile } from '../../../../harness/runtime/process/supervisor/outputFile.ts';
+import { errorLineIn } from '../../../../harness/text/errorLine.ts';
 import { eventually } from '../../../eventually.ts';
 
 describe('captured output', () => {
@@ -34,6 +35,18 @@ describe('captured output', () => {
     source.end(Array.from({ length: 30 }, (_, index) => `line ${index + 1}\n`).join(''));
     await eventually('all', () => output.tail().endsWith('line 30'));
     assert.equal(output.tail().split('\n')[0], 'line 11');
+  });
+
+  it("keeps the cause of a crash in Go, which all goroutines' stacks follow", async () => {
+    const source = new PassThrough();
+    const output = new OutputFile(source, join(folder, 'stderr.log'));
+    const stack = (id: number) =>
+      `\ngoroutine ${id} [running]:\ninternal/runtime/maps.fatal({0x7d3d0e?, 0x0?})\n\t/go/src/runtime/panic.go:1058 +0x18\n`;
+    source.write('listening\nfatal error: concurrent map writes\n');
+    for (let id = 1; id <= 500; id++) source.write(stack(id));
+    source.end();
+    await output.closed;
+    assert.equal(errorLineIn(output.tail()), 'fatal error: concurrent map writes');
   });
 
   it('ignores a file that cannot be written', async () => {
