@@ -467,11 +467,14 @@ export class Nemesis {
     }
     this.actionCount = 0;
     const due = pending.filter((event) => !this.pending.includes(event));
+    // A failed action may belong to any entry of the batch.
+    const entries = due.filter(({ f }) => /^(start|stop)-/.test(f)).length;
+    const hasChanged = actionCount > problems.length && (problems.length === 0 || entries === 1);
     return due.map(({ f, value, isReportedLater = false }) => ({
       f,
       value: {
         ...value,
-        ...(f.startsWith('start-') && { changed: actionCount > problems.length && !isReportedLater }),
+        ...(f.startsWith('start-') && { changed: hasChanged && !isReportedLater }),
         ...(problems.length > 0 && { problems, notStarted }),
       },
     }));
