@@ -50,4 +50,6 @@ export interface Cause {
     | 'assumed'
     | 'unserved';
   readonly name?: string;
+  /** For a storm in a search: all its other runs were played, and together they hold. */
+  readonly isRare?: true;
 }

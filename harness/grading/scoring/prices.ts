@@ -83,8 +83,11 @@ export function isChargeable(promise: PricedPromise, grades: Grades): boolean {
  * Why a node's crash in a search is left to the teacher: the simulator may have caused it. That is
  * possible at one of its limits, and if the program passed some test only on real processes.
  */
-export function doubtAboutCrash({ crashOutput, isAtLimit }: GradedTrial, grades: Grades): Doubt | undefined {
-  if (crashOutput === undefined) return undefined;
+export function doubtAboutCrash(
+  { crashOutput, isAtLimit, runtime }: GradedTrial,
+  grades: Grades,
+): Doubt | undefined {
+  if (crashOutput === undefined || runtime === 'process') return undefined;
   const cause = { kind: 'crash' } as const;
   if (isAtLimit) return { why: inEveryLanguage(message('promise.node-at-limit')), cause };
   const real = [...grades.values()]

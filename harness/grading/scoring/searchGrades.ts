@@ -35,7 +35,10 @@ export function afterSearches(grades: Grades, promises: readonly PricedPromise[]
         ? withEvidence(before, own)
         : withLoss(item, before, deciding, own, doubtAbout(deciding, grades, rubric));
     const unchecked = own.find(
-      (each) => each.price > 0 && costsMore(each, charged) && each.trial?.outcome === 'undecided',
+      (each) =>
+        each.price > 0 &&
+        costsMore(each, charged) &&
+        isUnchecked(each, charged !== undefined || each.price < before.points),
     )?.trial;
     searched.set(
       item,
@@ -43,6 +46,11 @@ export function afterSearches(grades: Grades, promises: readonly PricedPromise[]
     );
   }
   return searched;
+}
+
+/** A rare storm probably follows from a mistake that the program has paid for, if it has. The other runs then decide. */
+function isUnchecked({ trial }: PricedPromise, hasPaid: boolean): boolean {
+  return trial?.outcome === 'undecided' && !(hasPaid && trial.cause?.isRare === true);
 }
 
 /** A reason not to charge the promise, from its search or from any other failure of the program. */

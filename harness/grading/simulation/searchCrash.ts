@@ -2,16 +2,27 @@
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
-import { inEveryLanguage, message, phraseOf, quotationsIn } from '../../contract/messages/index.ts';
+import {
+  inEveryLanguage,
+  message,
+  phraseOf,
+  quotationsIn,
+  withCoded,
+} from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { ItemPromise, SearchFault } from '../../contract/statement.ts';
+import { exitWarning } from '../../faults/faultReports.ts';
+import { exitIn } from '../../run/preflight/failureCause.ts';
+import type { StagedFailure } from '../blame/failure.ts';
+
+type Crash = Pick<GradedTrial, 'outcome' | 'why' | 'crashOutput' | 'brokenPromise' | 'isAtLimit'>;
 
 /** The node no longer responds, so it breaks the first promise `answered` that applies after the faults so far. */
 export function searchCrashOf(
   crash: InternalFailure,
   promises: readonly ItemPromise[],
   history: readonly Op[],
-): Pick<GradedTrial, 'outcome' | 'why' | 'crashOutput' | 'brokenPromise' | 'isAtLimit'> {
+): Crash {
   const faults = faultEventsIn(history).flatMap((event) => (event.kind === 'start' ? [event.fault] : []));
   const hasHappened = (name: SearchFault): boolean => faults.includes(name);
   const broken = promises.find(
@@ -26,4 +37,24 @@ export function searchCrashOf(
   if (broken === undefined) return { outcome: 'undecided', why: inEveryLanguage(explanation), ...ending };
   const why = inEveryLanguage(message('promise.broken-by-crash', { explanation }));
   return { outcome: 'violated', why, ...ending, brokenPromise: { rule: broken.rule, item: broken.item } };
+}
+
+/**
+ * The promise that a node broke by dying on real processes, if it did. A race need not show twice, so once is enough. But the
+ * process must have ended by itself, and not at a limit of the sandbox.
+ */
+export function realCrashIn(
+  history: readonly Op[],
+  promises: readonly ItemPromise[],
+  isOwnFault: (failure: StagedFailure) => boolean,
+): Crash | undefined {
+  const exit = exitIn(history);
+  const failure = exit?.failures?.get(exit.node);
+  if (exit === undefined || failure === undefined) return undefined;
+  if (!['exit', 'signal'].includes(failure.ending.kind) || !isOwnFault({ ...failure, stage: 'run' }))
+    return undefined;
+  const { node, timeNs, why, index } = exit;
+  const died = withCoded({ kind: 'crash', node, timeNs, explanation: exitWarning(node, why) });
+  const crash = searchCrashOf(died, promises, history.slice(0, index));
+  return crash.brokenPromise && crash;
 }

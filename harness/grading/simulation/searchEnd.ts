@@ -1,7 +1,7 @@
 /** Says when the runs of a search have decided it. */
 import type { Cause } from '../../contract/cause.ts';
 import { message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
-import { totalsOf, verdictOfRuns } from '../../results/manyRuns.ts';
+import { totalsOf, verdictOfRuns, type CountedRun } from '../../results/manyRuns.ts';
 import { searchCallsPerRun, stormsMax } from './cost.ts';
 import type { SimFinding } from './tasks.ts';
 
@@ -18,6 +18,8 @@ export type SearchEnd =
   | { readonly kind: 'crashed'; readonly at: number }
   /** With a `cause`, real processes would do no better. */
   | { readonly kind: 'cut-short'; readonly why: Phrase; readonly cause?: Cause };
+
+const withoutEvidence: CountedRun = { outcome: 'vacuous' };
 
 /**
  * `findings` are those of the first of `planned` runs. Undefined if the next run is needed. After a crash that breaks no
@@ -37,9 +39,13 @@ function endWithoutBreach(findings: readonly SearchFinding[], planned: number): 
   const isSpent = findings.reduce((sum, { calls }) => sum + calls, 0) > limit;
   const hasMore = findings.length < planned;
   if (hasMore && !isSpent && storms.length < stormsMax) return undefined;
-  if (storms[0] !== undefined) return { kind: 'cut-short', why: storms[0], cause: { kind: 'storm' } };
+  const runs = findings.map(({ storm, trial }) => (storm === undefined ? trial : withoutEvidence));
+  const { valid, gaps } = verdictOfRuns(totalsOf(runs));
+  if (storms[0] !== undefined) {
+    const isRare = !hasMore && valid === true;
+    return { kind: 'cut-short', why: storms[0], cause: { kind: 'storm', ...(isRare && { isRare }) } };
+  }
   if (hasMore) return { kind: 'cut-short', why: message('promise.too-costly', { limit }) };
-  const { valid, gaps } = verdictOfRuns(totalsOf(findings.map(({ trial }) => trial)));
   if (valid === true) return { kind: 'held' };
   const [why] = findings.flatMap(({ cutShort }) => cutShort ?? []);
   const cause = { kind: 'search' } as const;

@@ -49,7 +49,7 @@ async function searchSimulated(trial: PlannedTrial, context: ItemContext): Searc
 
 /**
  * The simulator does not switch threads everywhere, so a real run follows a search that has found nothing. JavaScript has none.
- * It counts only if it breaks a promise that no timing can excuse, or is void.
+ * It counts only if it breaks a promise that no timing can excuse, as a crash does, or is void.
  */
 async function withOverlappingClients(
   simulated: GradedTrial,
@@ -59,12 +59,7 @@ async function withOverlappingClients(
   const program = withoutTimedPromises(context.program);
   if (trial.hasRealRun !== true || context.language === 'JavaScript' || program === undefined)
     return simulated;
-  const studentOptions = withoutTimedPromises(context.studentOptions ?? {}) ?? {};
-  const real = await runOnce({ ...trial, hasFaults: false }, 'process', {
-    ...context,
-    program,
-    studentOptions,
-  });
+  const real = await runOnce({ ...trial, hasFaults: false }, 'process', { ...context, program });
   if (real === undefined) return undefined;
   return 'whyNot' in real || (real.brokenPromise === undefined && !isVoid(real)) ? simulated : real;
 }

@@ -25,24 +25,36 @@ import { History } from '../../history/columns/history.ts';
 import { showsUpdate } from '../../results/evidence/updates.ts';
 import { readHistory } from '../../check/library.ts';
 import type { ProcessFailure } from '../../contract/processFailure.ts';
-import type { Problem } from '../../contract/results.ts';
+import type { Op } from '../../contract/event.ts';
+import type { Problem, Results } from '../../contract/results.ts';
 import { onlySampledVariable } from '../../contract/state.ts';
+import { searchName } from '../../contract/statement.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { watchSuspensions } from '../../runtime/process/suspensions.ts';
 import { withCleanup } from '../../runtime/temporaryFolder.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
-import { causeOfError, type Circumstances } from '../blame/blame.ts';
+import { causeOfError, outsideCauseOf, type Circumstances } from '../blame/blame.ts';
 import { diskFull } from '../blame/causes.ts';
 import { waitForSpace, watchSpace } from '../../runtime/process/diskSpace.ts';
 import { failedProgramOf } from '../blame/failedProgram.ts';
-import { failureOf } from '../blame/failure.ts';
+import { failureOf, type StagedFailure } from '../blame/failure.ts';
 import { machineFaultAfter } from '../blame/probe.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
+import { realCrashIn } from '../simulation/searchCrash.ts';
 import type { EquippedProgram } from '../toolchain/tools.ts';
 import { explanations } from './explanations.ts';
-import { disturbedFinding, outcomeOf, paceEvidence, promiseEvidence, stateEvidence } from './outcome.ts';
+import {
+  disturbedFinding,
+  outcomeOf,
+  paceEvidence,
+  promiseEvidence,
+  stateEvidence,
+  type Observations,
+  type TrialFinding,
+} from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
+import { promisesIn } from './searchTrial.ts';
 import { studentCommand, type StudentOptions } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 import { removeUnchangedFiles } from './unchangedFiles.ts';
@@ -135,17 +147,12 @@ async function runAndJudge(
     rewritten(phraseOf(holder, whole), (text) => text.replaceAll(`${folder}/`, ''));
   const isOverloaded = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
   const { disturbances = [] } = results;
-  const failure = failureOf(results);
-  const { outcome, why, ...details } = outcomeOf(trial, results, {
-    sawWritten: showsUpdate(History.of(history)),
+  const { outcome, why, ...details } = findingIn(trial, context, {
+    results,
+    history,
     isOverloaded,
-    isCrowded: context.wasCrowded?.() === true,
     fullFolder,
-    circumstances: failure && {
-      ...circumstancesOf(failure, context),
-      isRepeatable: context.isRetry === true,
-      hadSpace,
-    },
+    hadSpace,
   });
   if (outcome === 'held') rmSync(folder, { recursive: true, force: true });
   return withCoded({
@@ -155,7 +162,6 @@ async function runAndJudge(
     ...stateEvidence(results),
     ...symptomEvidence(options.test, results, history),
     ...(disturbances.length > 0 ? { disturbances } : paceEvidence(options.test, history)),
-    ...(outcome === 'violated' && promiseEvidence(results)),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(results, why) : why }),
     ...explanations(outcome, { folder, history, results }),
     ...(results.problem && {
@@ -164,9 +170,43 @@ async function runAndJudge(
         explanation: relativePaths(results.problem, results.problem.explanation),
       }),
     }),
-    repeat: studentCommand(results.repro, context.studentOptions, promiseEvidence(results).brokenPromise),
+    repeat: studentCommand(results.repro, context.studentOptions, details.brokenPromise),
     ...(outcome !== 'held' && { evidence: relative(context.out, folder) }),
   });
+}
+
+interface EndedRun extends Pick<Observations, 'isOverloaded' | 'fullFolder'> {
+  readonly results: Results;
+  readonly history: readonly Op[];
+  readonly hadSpace: boolean;
+}
+
+function findingIn(
+  trial: Trial,
+  context: TrialContext,
+  { results, history, hadSpace, ...machine }: EndedRun,
+): TrialFinding & Pick<GradedTrial, 'brokenPromise' | 'crashOutput'> {
+  const circumstancesFor = (failure: ProcessFailure): Circumstances => ({
+    ...circumstancesOf(failure, context),
+    isRepeatable: context.isRetry === true,
+    hadSpace,
+  });
+  const isUndisturbed = machine.fullFolder === undefined && (results.disturbances ?? []).length === 0;
+  if (trial.name === searchName && isUndisturbed) {
+    const isOwnFault = (failure: StagedFailure): boolean =>
+      outsideCauseOf(failure, circumstancesFor(failure)) === undefined;
+    // A crash comes before the requests that it leaves unserved.
+    const crash = realCrashIn(history, promisesIn(context.program), isOwnFault);
+    if (crash !== undefined) return crash;
+  }
+  const failure = failureOf(results);
+  const finding = outcomeOf(trial, results, {
+    ...machine,
+    sawWritten: showsUpdate(History.of(history)),
+    isCrowded: context.wasCrowded?.() === true,
+    circumstances: failure && circumstancesFor(failure),
+  });
+  return finding.outcome === 'violated' ? { ...finding, ...promiseEvidence(results) } : finding;
 }
 
 /** The explanation quotes the same output, without the grader's paths. */

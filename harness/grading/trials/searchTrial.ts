@@ -121,30 +121,38 @@ export function withStatement(program: TrialOptions, statement: Statement): Tria
   };
 }
 
+export function promisesIn(program: TrialOptions): readonly ItemPromise[] {
+  return statementIn(program)?.promises ?? [];
+}
+
+function statementIn({ rules = '{}' }: TrialOptions): Statement | undefined {
+  return (JSON.parse(rules) as { statement?: Statement }).statement;
+}
+
 /** The same search, for real processes in the place of the simulator. */
 export function withDrawnRealRuns(program: TrialOptions): TrialOptions {
-  const { statement } = JSON.parse(program.rules ?? '{}') as { statement: Statement };
-  return withStatement(program, { ...statement, drawsRealRuns: true });
+  return withStatement(program, { ...statementIn(program)!, drawsRealRuns: true });
 }
 
 /** The same search with the promises of only one item, which is enough to repeat a run that broke one of them. */
 export function forItem(program: TrialOptions, item: string): TrialOptions {
-  return withOnlyPromises(program, (promise) => promise.item === item) ?? program;
+  const promises = promisesIn(program).filter((promise) => promise.item === item);
+  return withPromises(program, promises) ?? program;
 }
 
-/** The same search with only the promises that a slow machine cannot break. Undefined if that leaves none. */
+/**
+ * The same search with only the promises that a slow machine cannot break. Undefined if that leaves none. Without its deadline,
+ * `answered` is broken only by a crash.
+ */
 export function withoutTimedPromises(program: TrialOptions): TrialOptions | undefined {
-  return withOnlyPromises(
-    program,
-    ({ rule, seconds }) => untimedRules.includes(rule) && seconds === undefined,
+  const promises = promisesIn(program).flatMap(({ seconds, ...promise }) =>
+    promise.rule === 'answered' || (untimedRules.includes(promise.rule) && seconds === undefined)
+      ? [promise]
+      : [],
   );
+  return withPromises(program, promises);
 }
 
-function withOnlyPromises(
-  program: TrialOptions,
-  isKept: (promise: ItemPromise) => boolean,
-): TrialOptions | undefined {
-  const { statement } = JSON.parse(program.rules ?? '{}') as { statement?: Statement };
-  const promises = statement?.promises.filter(isKept) ?? [];
-  return promises.length === 0 ? undefined : withStatement(program, { ...statement!, promises });
+function withPromises(program: TrialOptions, promises: readonly ItemPromise[]): TrialOptions | undefined {
+  return promises.length === 0 ? undefined : withStatement(program, { ...statementIn(program)!, promises });
 }

@@ -2,6 +2,7 @@
 import type { Effect, Need, Witness } from '../../contract/evidence.ts';
 import { withCoded } from '../../contract/messages/index.ts';
 import type { Gap, Sighting } from '../../contract/results.ts';
+import { searchName } from '../../contract/statement.ts';
 import { claimsToSurvive } from '../../faults/survival.ts';
 import { separationSightings } from './crossings.ts';
 import { diskGap } from './disks.ts';
@@ -82,9 +83,9 @@ export function witnessesOfRun({ run, events }: Scene): readonly Witness[] {
   const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));
   if (mustRecover) needed.push('restart', 'recovery-write');
   // The steps of a directed test say what must be served.
-  if (run.config.test !== undefined) return needed;
-  needed.push('service');
-  if (mustRecover) needed.push('stayed-up');
+  const { test } = run.config;
+  if (test === undefined) needed.push('service');
+  if (mustRecover && (test === undefined || test === searchName)) needed.push('stayed-up');
   return needed;
 }
 

@@ -6,7 +6,8 @@ import {
   type Rubric,
   type RubricItem,
 } from '../../../../harness/contract/grading.ts';
-import { searchCrashOf } from '../../../../harness/grading/simulation/searchCrash.ts';
+import type { Json } from '../../../../harness/base/json.ts';
+import { realCrashIn, searchCrashOf } from '../../../../harness/grading/simulation/searchCrash.ts';
 import { searchEnd, type SearchFinding } from '../../../../harness/grading/simulation/searchEnd.ts';
 import { estimatedSeconds } from '../../../../harness/grading/trials/estimate.ts';
 import { searchTrialOf } from '../../../../harness/grading/trials/searchTrial.ts';
@@ -49,6 +50,7 @@ describe('marking with a search', () => {
   const doubts = [{ why: 'a file was not readable', cause: { kind: 'sandbox' } }] as const;
   const cutShort = { outcome: 'undecided', whyNotSimulated: 'too costly' } as const;
   const crash = { ...cutShort, crashOutput: 'AssertionError' };
+  const rareStorm = { ...cutShort, cause: { kind: 'storm', isRare: true } } as const;
   const broken = ['large/fresh'];
   const smallLost = { tests: { small: fails }, broken };
   const rows: readonly (readonly [string, Given, points: string])[] = [
@@ -125,6 +127,23 @@ describe('marking with a search', () => {
       'withholds every item after a crash that breaks no promise',
       { items: [medium, large], facts: crash },
       '? ?',
+    ],
+    ['withholds every item after a rare storm', { facts: rareStorm }, '? ? ?'],
+    ['withholds none for it after a loss', { tests: { small: fails }, facts: rareStorm }, '0 20 28'],
+    [
+      'does for frequent storms',
+      { tests: { small: fails }, facts: { ...cutShort, cause: { kind: 'storm' } } },
+      '0 ? ?',
+    ],
+    [
+      'charges a crash on real processes, whatever the simulator could run',
+      {
+        items: [small],
+        tests: { small: { whyNotSimulated: 'n1 crashed' } },
+        broken: ['small/answered'],
+        facts: { crashOutput: 'fatal error', runtime: 'process' },
+      },
+      '0',
     ],
     [
       'withholds a crash if a test passed only on real processes',
@@ -227,6 +246,21 @@ describe('a crash in a generated run', () => {
   });
 });
 
+describe('a node that dies on real processes', () => {
+  const promises = [{ item: 'c', rule: 'answered' }] as const;
+  const crashAfter = (ending: Json, isOwnFault = true) => {
+    const value = { node: 'n1', why: 'exited', failures: { n1: { ending, output: '' } } };
+    const exit = { index: 0, timeNs: 0, process: 'nemesis', type: 'info', f: 'node-exited', value } as const;
+    return realCrashIn([exit], promises, () => isOwnFault)?.brokenPromise;
+  };
+
+  it('breaks the promise of responses, unless a limit or the machine ended it', () => {
+    assert.deepEqual(crashAfter({ kind: 'exit', code: 2 }), promises[0]);
+    assert.equal(crashAfter({ kind: 'exit', code: 2 }, false), undefined);
+    assert.equal(crashAfter({ kind: 'limit' }), undefined);
+  });
+});
+
 describe('a search', () => {
   it('depends on hidden seeds', () => {
     const seedsOf = (hidden: number[]) =>
@@ -256,13 +290,23 @@ describe('a search', () => {
     ['does not hold after a storm', [{ storm: 'storm' }, {}], 'cut-short'],
     ['stops once its budget is spent', [{ calls: 1e7 }], 'cut-short'],
   ];
+  const findingOf = (run: Partial<SearchFinding>): SearchFinding => {
+    const counted: Record<string, string> = { held: 'passed', vacuous: 'vacuous' };
+    const trial = { outcome: counted[run.outcome ?? 'held'] ?? 'failed' } as SearchFinding['trial'];
+    return { outcome: 'held', calls: 0, trial, ...run };
+  };
   for (const [name, runs, kind] of ends)
-    it(name, () => {
-      const findings = runs.map((run): SearchFinding => {
-        const counted: Record<string, string> = { held: 'passed', vacuous: 'vacuous' };
-        const trial = { outcome: counted[run.outcome ?? 'held'] ?? 'failed' } as SearchFinding['trial'];
-        return { outcome: 'held', calls: 0, trial, ...run };
-      });
-      assert.equal(searchEnd(findings, 2)?.kind, kind);
-    });
+    it(name, () => assert.equal(searchEnd(runs.map(findingOf), 2)?.kind, kind));
+
+  it('calls a storm rare only if all other runs were played, and hold', () => {
+    const storm = { storm: 'storm', outcome: 'undecided' } as const;
+    const isRare = (runs: Partial<SearchFinding>[], planned = runs.length) => {
+      const end = searchEnd(runs.map(findingOf), planned);
+      return end?.kind === 'cut-short' && end.cause?.isRare === true;
+    };
+    assert(isRare([storm, {}, {}]));
+    assert(!isRare([storm, vacuous, {}]));
+    assert(!isRare([storm, { outcome: 'violated' }, {}, {}]));
+    assert(!isRare([{}, {}, {}, {}, storm, storm, storm], 8));
+  });
 });

@@ -61,7 +61,7 @@ describe('the real run of a search', () => {
     const statement = statementFor({ title: 'Lab', ...rubric }, rubric.items);
     assert.deepEqual(
       withoutTimedPromises(withStatement({}, statement)),
-      withStatement({}, { ...statement, promises: [brokenPromise] }),
+      withStatement({}, { ...statement, promises: [{ rule: 'answered', item: 'responds' }, brokenPromise] }),
     );
   });
 });

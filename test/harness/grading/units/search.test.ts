@@ -158,6 +158,38 @@ describe('the search of a counter whose nodes exit after a few seconds', () => {
   });
 });
 
+describe('the real run of a counter whose node dies only there', () => {
+  const folder = temporaryFolder();
+
+  it('charges the item that promises responses', async function () {
+    needs(this, missingProgram('python3'));
+    const unit = builtInUnitFolder('g-counter');
+    // Only the real run sends one node this many updates.
+    const dies = replace(
+      'def increment(request):',
+      `def increment(request, served=[]):
+    served.append(request)
+    if len(served) == 80:
+        import os, sys
+        print("fatal error: concurrent map writes", file=sys.stderr, flush=True)
+        os._exit(2)`,
+    );
+    const sources = dies(unitSources(unit, 'solution'));
+    const program = writeUnitProgram(unit, { name: 'ana', sources }, folder());
+    const items = [{ ...item, id: 'responds', promises: [{ rule: 'answered', seconds: 7 }] }] as const;
+    const [graded] = await gradeFolders([program], { ...rubric, runtime: 'auto', items }, folder(), {
+      jobs: 1,
+    });
+    const { status, why = '', trials } = graded!.items[0]!;
+    assert.deepEqual([status, trials.at(-1)!.runtime], ['failed', 'process'], textIn(why, 'en'));
+    assert.match(
+      textIn(why, 'en'),
+      /keep responding, but node n\d exited on its own: .*concurrent map writes/,
+    );
+    assert.match(trials.at(-1)!.repeat, / jepsen \. .*--item responds /);
+  });
+});
+
 describe('the search of a counter that exits just after it has returned too much', () => {
   const folder = temporaryFolder();
 
