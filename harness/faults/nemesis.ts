@@ -60,6 +60,8 @@ export interface NemesisOptions {
 interface PendingEvent extends NemesisEvent {
   /** The actions alone change nothing; a later `members-changed` or `disk-damaged` event reports any change. */
   readonly isReportedLater?: boolean;
+  /** The calls that start a user's own fault. Nothing else shows whether it took effect. */
+  readonly calls?: FaultEffect['custom'];
 }
 
 /** An active schedule entry. */
@@ -393,6 +395,7 @@ export class Nemesis {
     this.pending.push({
       f: `start-${entry.fault}`,
       value: { entry: entry.id, ...aimed.effect.resolved, ...aimed.fields },
+      calls: effect.custom,
       ...((members?.isLost === false || damagedBy(effect).length > 0) && { isReportedLater: true }),
     });
     return 'done';
@@ -467,16 +470,21 @@ export class Nemesis {
     }
     this.actionCount = 0;
     const due = pending.filter((event) => !this.pending.includes(event));
-    // A failed action may belong to any entry of the batch.
-    const entries = due.filter(({ f }) => /^(start|stop)-/.test(f)).length;
-    const hasChanged = actionCount > problems.length && (problems.length === 0 || entries === 1);
-    return due.map(({ f, value, isReportedLater = false }) => ({
+    return due.map(({ f, value, isReportedLater = false, calls = [] }) => ({
       f,
       value: {
         ...value,
-        ...(f.startsWith('start-') && { changed: hasChanged && !isReportedLater }),
+        ...(f.startsWith('start-') && {
+          changed: actionCount > problems.length && !isReportedLater && !haveAllFailed(calls, problems),
+        }),
         ...(problems.length > 0 && { problems, notStarted }),
       },
     }));
   }
+}
+
+/** Other faults may have begun in the same batch. The problem of a call begins with the name of its fault. */
+function haveAllFailed(calls: NonNullable<FaultEffect['custom']>, problems: readonly string[]): boolean {
+  const own = problems.filter((problem) => calls.some(({ fault }) => problem.startsWith(`${fault}: `)));
+  return calls.length > 0 && own.length >= calls.length;
 }

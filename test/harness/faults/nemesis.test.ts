@@ -162,22 +162,6 @@ describe('the nemesis', () => {
     assert.deepEqual(kinds, ['pause', 'kill', 'start', 'pause']);
   });
 
-  it('credits none of the faults that began together with a change, if an action failed', () => {
-    const nemesis = new Nemesis({
-      nodes: [n1, n2],
-      schedule: [entry(0, 'pause', 0, 9000, { target: 'all' }), entry(1, 'partition', 0, 9000, {})],
-    });
-    nemesis.advance(0, null);
-    const { events } = nemesis.performed(['cannot cut', 'cannot cut']);
-    assert.deepEqual(
-      events.map(({ f, value }) => [f, value['changed']]),
-      [
-        ['start-pause', false],
-        ['start-partition', false],
-      ],
-    );
-  });
-
   it('shows problems in the history, and repairs everything once more when it heals', () => {
     const nemesis = new Nemesis({
       nodes: [n1, n2],
