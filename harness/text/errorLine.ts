@@ -4,15 +4,16 @@ import { withoutGroupFrames } from './exceptionGroups.ts';
 const complaintLines = 5;
 
 /** A call in one of Go's stacks takes two lines. Its name may well be `panic` or `fatal`. */
-const goCall = /^\S.*\n\t.*\.(go|s):\d+.*$/gm;
+const goCall = /^(?:\S.*\)|created by .*)\n\t.*\.(?:go|s):\d+(?: .*)?$/gm;
 const goCrash = /^(panic|fatal error|SIG[A-Z]+): /;
-const goroutine = /^goroutine \d+ .*\]:$/;
+/** The last line of a dump is the place of a call, a register, or what `go run` adds. */
+const goDumpEnd = /^(?:\t.*\.(?:go|s):\d+(?: .*)?|\w+ +0x[\da-f]+|exit status 2)$/;
 
 /** The end of the output. Go follows the cause of a crash with the stacks of all goroutines, so there the cause is in the middle. */
 export function lastLinesIn(printed: string, count: number): string {
   const lines = printed.trimEnd().split('\n');
   const cause = lines.findLastIndex((line) => goCrash.test(line));
-  const isDump = cause >= 0 && lines.slice(cause).some((line) => goroutine.test(line));
+  const isDump = cause >= 0 && goDumpEnd.test(lines.at(-1)!);
   return (isDump ? lines.slice(0, cause + count / 2) : lines).slice(-count).join('\n');
 }
 
@@ -34,7 +35,7 @@ export function mentionsError(text: string): boolean {
 /** The system's words for a lack of space, memory, descriptors or threads, and for a failing disk. */
 const shortages = [
   /No space left on device|database or disk is full|Dis[ck] quota exceeded|File too large|Input\/output error/i,
-  /Too many open files|Cannot allocate memory|out of memory|can't start new thread|pthread_create/i,
+  /Too many open files|Cannot allocate memory|out of memory|can't start new thread|pthread_create|create new OS thread/i,
   /\b(ENOSPC|EDQUOT|EFBIG|EIO|EMFILE|ENFILE|ENOMEM|(OutOf)?MemoryError|bad_alloc)\b/,
 ];
 

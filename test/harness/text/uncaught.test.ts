@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
-import { errorLineIn } from '../../../harness/text/errorLine.ts';
+import { errorLineIn, lastLinesIn } from '../../../harness/text/errorLine.ts';
 import {
   exceptionsIn,
   isNetworkError,
@@ -34,6 +34,19 @@ const group = `  + Exception Group Traceback (most recent call last):
 describe('a group of exceptions that ends a node', () => {
   it('is quoted by its member', () => {
     assert.equal(errorLineIn(group), 'ZeroDivisionError: division by zero');
+  });
+});
+
+describe('what Go printed last', () => {
+  it('is not a panic that the program survived', () => {
+    const stack = 'goroutine 5 [running]:\nmain.serve()\n\t/app/main.go:9 +0x18\n';
+    const printed = `panic: bad request\n\n${stack.repeat(10)}accept: too many open files\n`;
+    assert.equal(errorLineIn(lastLinesIn(printed, 20)), 'accept: too many open files');
+  });
+
+  it("may be a compiler's error with a second place", () => {
+    const error = './main.go:7:6: x redeclared in this block';
+    assert.equal(errorLineIn(`# app\n${error}\n\t./main.go:5:6: other declaration of x`), error);
   });
 });
 
