@@ -224,7 +224,7 @@ function nodesIn({ nodes, node = null }: JsonObject): readonly string[] {
 }
 
 /** How long before the event its actions began. */
-function tookNsOf({ value }: Op): number {
+export function tookNsOf({ value }: Op): number {
   const { tookMs } = fieldsOf(value);
   return typeof tookMs === 'number' ? Math.max(0, tookMs) * nsPerMs : 0;
 }

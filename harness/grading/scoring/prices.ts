@@ -3,7 +3,7 @@
  *
  * The price is what the item has earned, less the points lost in other items that may show the same mistake (`excuses`). If an item
  * of 20 points is excused by a lost one of 8, its promise costs 12 more. A further loss thus lowers a price by no more than itself,
- * and never raises the mark. An item without `excuses` excuses every rule.
+ * and never raises a mark that is complete. An item without `excuses` excuses every rule.
  */
 import type { Doubt, GradedTrial, ItemGrade, RubricItem } from '../../contract/grading.ts';
 import { inEveryLanguage, message } from '../../contract/messages/index.ts';

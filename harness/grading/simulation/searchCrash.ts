@@ -12,7 +12,9 @@ import {
 import type { InternalFailure } from '../../contract/results.ts';
 import type { ItemPromise, SearchFault } from '../../contract/statement.ts';
 import { exitWarning } from '../../faults/faultReports.ts';
+import { tookNsOf } from '../../faults/intervals.ts';
 import { exitIn } from '../../run/preflight/failureCause.ts';
+import { mentionsShortage } from '../../text/errorLine.ts';
 import type { StagedFailure } from '../blame/failure.ts';
 
 type Crash = Pick<GradedTrial, 'outcome' | 'why' | 'crashOutput' | 'brokenPromise' | 'isAtLimit'>;
@@ -41,7 +43,7 @@ export function searchCrashOf(
 
 /**
  * The promise that a node broke by dying on real processes, if it did. A race need not show twice, so once is enough. But the
- * process must have ended by itself, and not at a limit of the sandbox.
+ * process must have ended by itself, and not at a limit of the sandbox or for want of anything.
  */
 export function realCrashIn(
   history: readonly Op[],
@@ -51,10 +53,12 @@ export function realCrashIn(
   const exit = exitIn(history);
   const failure = exit?.failures?.get(exit.node);
   if (exit === undefined || failure === undefined) return undefined;
-  if (!['exit', 'signal'].includes(failure.ending.kind) || !isOwnFault({ ...failure, stage: 'run' }))
-    return undefined;
-  const { node, timeNs, why, index } = exit;
+  if (!['exit', 'signal'].includes(failure.ending.kind) || mentionsShortage(failure.output)) return undefined;
+  if (!isOwnFault({ ...failure, stage: 'run' })) return undefined;
+  const { node, timeNs, why } = exit;
+  // A fault is recorded once it has taken effect.
+  const before = history.filter((op) => op.timeNs - tookNsOf(op) <= timeNs);
   const died = withCoded({ kind: 'crash', node, timeNs, explanation: exitWarning(node, why) });
-  const crash = searchCrashOf(died, promises, history.slice(0, index));
+  const crash = searchCrashOf(died, promises, before);
   return crash.brokenPromise && crash;
 }

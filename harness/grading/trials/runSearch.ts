@@ -41,6 +41,8 @@ async function searchSimulated(trial: PlannedTrial, context: ItemContext): Searc
   const unfinished = unfinishedSearch(why, { ...result, runtime: 'sim' });
   // At its limit on CPU time, the simulator refuses a compiled program or a Python `while` loop. So there is no run to confirm.
   if (isAboutCpuLimit(why)) return { ...unfinished, crashOutput: '', isAtLimit: true };
+  // The promises may still count as kept.
+  if (result.cause?.isRare === true) return withOverlappingClients(unfinished, trial, context);
   // Runs that were simulated would show no more on real processes, and nothing would bound a storm there.
   if (result.cause !== undefined || !trial.runtimes.includes('process')) return unfinished;
   const real = await searchReal(trial, context);

@@ -29,6 +29,8 @@ import type { Op } from '../../contract/event.ts';
 import type { Problem, Results } from '../../contract/results.ts';
 import { onlySampledVariable } from '../../contract/state.ts';
 import { searchName } from '../../contract/statement.ts';
+import { decidingVerdicts } from '../../results/standing.ts';
+import { exitIn } from '../../run/preflight/failureCause.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { watchSuspensions } from '../../runtime/process/suspensions.ts';
@@ -163,7 +165,7 @@ async function runAndJudge(
     ...symptomEvidence(options.test, results, history),
     ...(disturbances.length > 0 ? { disturbances } : paceEvidence(options.test, history)),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(results, why) : why }),
-    ...explanations(outcome, { folder, history, results }),
+    ...(details.crashOutput === undefined && explanations(outcome, { folder, history, results })),
     ...(results.problem && {
       problem: withCoded({
         ...withoutFacts(results.problem),
@@ -192,10 +194,9 @@ function findingIn(
     hadSpace,
   });
   const isUndisturbed = machine.fullFolder === undefined && (results.disturbances ?? []).length === 0;
-  if (trial.name === searchName && isUndisturbed) {
+  if (trial.name === searchName && isUndisturbed && !isViolatedBeforeExit(results, history)) {
     const isOwnFault = (failure: StagedFailure): boolean =>
       outsideCauseOf(failure, circumstancesFor(failure)) === undefined;
-    // A crash comes before the requests that it leaves unserved.
     const crash = realCrashIn(history, promisesIn(context.program), isOwnFault);
     if (crash !== undefined) return crash;
   }
@@ -207,6 +208,14 @@ function findingIn(
     circumstances: failure && circumstancesFor(failure),
   });
   return finding.outcome === 'violated' ? { ...finding, ...promiseEvidence(results) } : finding;
+}
+
+/** As in the simulator, such a violation counts in place of the crash. A later one may only follow from it. */
+function isViolatedBeforeExit(results: Results, history: readonly Op[]): boolean {
+  const { index = Infinity } = exitIn(history) ?? {};
+  return decidingVerdicts(results).some(
+    ([, { valid, anomalies }]) => valid === false && anomalies.some(({ ops }) => ops.at(-1)! < index),
+  );
 }
 
 /** The explanation quotes the same output, without the grader's paths. */

@@ -248,8 +248,8 @@ describe('a crash in a generated run', () => {
 
 describe('a node that dies on real processes', () => {
   const promises = [{ item: 'c', rule: 'answered' }] as const;
-  const crashAfter = (ending: Json, isOwnFault = true) => {
-    const value = { node: 'n1', why: 'exited', failures: { n1: { ending, output: '' } } };
+  const crashAfter = (ending: Json, isOwnFault = true, output = '') => {
+    const value = { node: 'n1', why: 'exited', failures: { n1: { ending, output } } };
     const exit = { index: 0, timeNs: 0, process: 'nemesis', type: 'info', f: 'node-exited', value } as const;
     return realCrashIn([exit], promises, () => isOwnFault)?.brokenPromise;
   };
@@ -258,6 +258,8 @@ describe('a node that dies on real processes', () => {
     assert.deepEqual(crashAfter({ kind: 'exit', code: 2 }), promises[0]);
     assert.equal(crashAfter({ kind: 'exit', code: 2 }, false), undefined);
     assert.equal(crashAfter({ kind: 'limit' }), undefined);
+    for (const output of ['fatal error: runtime: out of memory', 'runtime: failed to create new OS thread'])
+      assert.equal(crashAfter({ kind: 'exit', code: 2 }, true, output), undefined);
   });
 });
 

@@ -52,6 +52,17 @@ describe('the real run of a search', () => {
     assert.deepEqual(await statusesOf(compiled, killed), ['withheld', 'withheld']);
   });
 
+  it('also follows a search with a rare storm', async () => {
+    const simulate: Simulate = (task) => {
+      const finding = recorded('correct')(task);
+      const isStorm = task.options.test === 'search' && task.seed % 1000 === 0;
+      return isStorm ? { ...finding, outcome: 'undecided', storm: 'a storm' } : finding;
+    };
+    const stormy = { ...rubric, ...compiled, conditions: { runs: 3 } };
+    const grades = await gradeWith(stormy, simulate, counterexample, counterexample);
+    assert.equal(grades[1].status, 'failed');
+  });
+
   it('is not made for JavaScript, or under the runtime sim', async () => {
     for (const fields of [{}, { ...compiled, runtime: 'sim' as const }])
       assert.deepEqual(await statusesOf(fields, counterexample), ['passed', 'passed']);
