@@ -141,10 +141,15 @@ class Minimiser {
       const excerpt = excerptOf(history, rows);
       const named = new Set(rows.flatMap((row, own) => (namedRows.has(row) ? [own] : [])));
       const part = { excerpt, rows: rows.map((_, own) => own), culprit: rows.indexOf(suspect), named };
-      if (this.fails(excerpt, part.rows) !== true) continue;
-      if (part.culprit !== noRow && this.fails(excerpt, without(part.rows, part.culprit)) === false)
-        return eventsOf(part, this.reduced(part));
+      const fails = (): boolean => this.fails(excerpt, part.rows) === true;
+      if (fallback === undefined && !fails()) continue;
       fallback ??= { ...part, culprit: noRow };
+      if (
+        part.culprit !== noRow &&
+        this.fails(excerpt, without(part.rows, part.culprit)) === false &&
+        fails()
+      )
+        return eventsOf(part, this.reduced(part));
     }
     // If many operations show the same anomaly, there is no single culprit.
     return fallback && eventsOf(fallback, this.reduced(fallback));
@@ -170,7 +175,8 @@ class Minimiser {
     const keyId = anomaly.key === undefined ? noName : history.events.keyNames.find(anomaly.key);
     const until: number[] = [];
     for (let row = 0; row < length && (start[row] ?? 0) <= last; row++) until.push(row);
-    if (keyId !== noName) yield until.filter((row) => key[row] === keyId);
+    const ofKey = until.filter((row) => key[row] === keyId);
+    if (keyId !== noName && ofKey.length < until.length) yield ofKey;
     yield until;
     if (until.length < length) yield Array.from({ length }, (_, row) => row);
   }

@@ -3,9 +3,8 @@
  * the part. Nemesis events are kept, because some checks need to know whether all faults were healed.
  */
 import { nemesisProcess } from '../history/columns/events.ts';
-import { History } from '../history/columns/history.ts';
+import { HistoryBuilder, type History } from '../history/columns/history.ts';
 import { noEvent } from '../history/columns/operations.ts';
-import type { Op } from '../contract/event.ts';
 
 export interface Excerpt {
   readonly history: History;
@@ -16,16 +15,16 @@ export interface Excerpt {
 /** Creates the excerpt with these operations. O(events of the whole history + size of the part). */
 export function excerptOf(whole: History, rows: readonly number[]): Excerpt {
   const { start, completion } = whole.operations;
-  const wanted = new Set<number>();
+  const isWanted = new Uint8Array(whole.length);
   for (const row of rows) {
-    wanted.add(start[row] ?? noEvent);
-    wanted.add(completion[row] ?? noEvent);
+    isWanted[start[row]!] = 1;
+    if (completion[row] !== noEvent) isWanted[completion[row]!] = 1;
   }
   const { process } = whole.events;
   const indices: number[] = [];
   for (let index = 0; index < whole.length; index++)
-    if (process[index] === nemesisProcess || wanted.has(index)) indices.push(index);
-  const history = History.of(renumbered(whole, indices), whole.reading);
+    if (process[index] === nemesisProcess || isWanted[index] === 1) indices.push(index);
+  const history = copyOf(whole, indices);
   return {
     history,
     eventsOf: (ownRows) =>
@@ -40,6 +39,11 @@ export function excerptOf(whole: History, rows: readonly number[]): Excerpt {
   };
 }
 
-function* renumbered(whole: History, indices: readonly number[]): Generator<Op> {
-  for (const [own, index] of indices.entries()) yield { ...whole.op(index), index: own };
+function copyOf(whole: History, indices: readonly number[]): History {
+  const { timeNs, value, values } = whole.events;
+  const events = whole.opViews((index) => timeNs[index]!);
+  const builder = new HistoryBuilder(indices.length);
+  for (const index of indices)
+    builder.append(events.at(index)!, builder.values.idOfCopy(values, value[index]!));
+  return builder.build(whole.reading);
 }

@@ -233,6 +233,11 @@ function closureOf(index: Index, rows: readonly number[]): number[] {
    */
   const keptWriters = new Map<number, number[]>();
   const open = [...kept];
+  const keep = (source: number): void => {
+    kept.add(source);
+    open.push(source);
+    if (keptWriters.size > 0) for (const own of index.leftBy(source)) keptWriters.get(own)?.push(source);
+  };
   for (let row = open.pop(); row !== undefined; row = open.pop()) {
     const terms = index.termsOf(row);
     if (terms !== undefined) {
@@ -241,16 +246,16 @@ function closureOf(index: Index, rows: readonly number[]): number[] {
     }
     for (const trace of index.seenBy(row)) {
       const writers = index.writersOf(trace);
-      // Common case: the only writer is already kept.
-      if (writers.length === 1 && (writers[0] === row || kept.has(writers[0] ?? 0))) continue;
+      // Common case: there is no choice.
+      if (writers.length === 1) {
+        if (!kept.has(writers[0]!)) keep(writers[0]!);
+        continue;
+      }
       const known = keptWriters.get(trace) ?? writers.filter((writer) => kept.has(writer));
       keptWriters.set(trace, known);
       if (known.some((writer) => writer !== row)) continue;
       const source = writers.find((writer) => writer !== row);
-      if (source === undefined) continue;
-      kept.add(source);
-      open.push(source);
-      for (const own of index.leftBy(source)) keptWriters.get(own)?.push(source);
+      if (source !== undefined) keep(source);
     }
   }
   return [...kept].sort((a, b) => a - b);

@@ -49,13 +49,12 @@ function reportDuplicated(history: History, queue: QueueRows, findings: Findings
   const id = output[row] ?? 0;
   // Finding the related operations takes a full scan, and only an explanation needs them.
   const isExplained = findings.explains('duplicated');
-  const same = (other: number, column: Int32Array): boolean => isExplained && column[other] === id;
-  const earlier = queue.dequeues.filter(
-    (other) => same(other, output) && other !== row && (end[other] ?? 0) < (end[row] ?? 0),
-  );
-  const enqueues = queue.enqueues.filter(
-    (other) => same(other, input) && (start[other] ?? 0) < (end[row] ?? 0),
-  );
+  const earlier = isExplained
+    ? queue.dequeues.filter((other) => output[other] === id && end[other]! < end[row]!)
+    : [];
+  const enqueues = isExplained
+    ? queue.enqueues.filter((other) => input[other] === id && start[other]! < end[row]!)
+    : [];
   const times = enqueues.length + queue.initial.filter((initial) => initial === id).length;
   findings.add('duplicated', [row, ...earlier, ...enqueues], (dequeue, ...others) => {
     const name = describeBriefly(history.events.values.get(id));

@@ -221,9 +221,8 @@ export class HistoryBuilder {
     return this.rows;
   }
 
-  /** Throws InvalidValue, and appends nothing, if the value cannot be stored. */
-  append(op: Op): void {
-    const value = this.values.idOf(op.value);
+  /** Throws InvalidValue, and appends nothing, if the value cannot be stored. `value` is its id in `values`. */
+  append(op: Op, value: number = this.values.idOf(op.value)): void {
     if (op.error !== undefined) this.errors.add(this.length, this.errors.texts.idOf(op.error));
     if (op.refusal !== undefined) this.refusals.set(this.length, op.refusal);
     if (op.assumed !== undefined) this.assumed.set(this.length, op.assumed);

@@ -58,6 +58,12 @@ export class Values {
     return this.idOfTextOrdinal(this.texts.ordinalOf(bytes, from, to));
   }
 
+  /** The id of a value of another table, which is not parsed for that. */
+  idOfCopy(other: Values, id: number): number {
+    const [from, to] = [other.textStart(id), other.textEnd(id)];
+    return from === to ? this.idOf(other.get(id)) : this.idOfCanonical(other.textBytes, from, to);
+  }
+
   /** The value with this id. Arrays and objects are copies, but the cache may return the same copy again. */
   get(id: number): Json {
     const place = this.place.at(id);

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Json } from '../../base/json.ts';
-import type { Op, OpList, OpType, Process, Refusal } from '../../contract/event.ts';
+import type { AssumedRefusal, Op, OpList, OpType, Process, Refusal } from '../../contract/event.ts';
 import { opTypes, type Events } from './events.ts';
 import { noName, type Names } from './interner.ts';
 
@@ -77,6 +77,10 @@ class EventAt {
 
   get refusal(): Refusal | undefined {
     return this.source.events.refusals?.get(this.index);
+  }
+
+  get assumed(): AssumedRefusal | undefined {
+    return this.source.events.assumed?.get(this.index);
   }
 
   get node(): NodeId | undefined {
