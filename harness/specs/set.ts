@@ -6,8 +6,10 @@ import type { Input, Output, SequentialSpec } from './spec.ts';
 /** The names of the elements, sorted and distinct. */
 export type SetState = readonly string[];
 
-const added = (state: SetState, name: string): SetState =>
-  state.includes(name) ? state : [...state, name].sort();
+function added(state: SetState, name: string): SetState {
+  const at = state.findLastIndex((other) => other <= name);
+  return state[at] === name ? state : state.toSpliced(at + 1, 0, name);
+}
 
 function namesOf(list: Json): SetState {
   if (list === null) return [];
@@ -17,8 +19,12 @@ function namesOf(list: Json): SetState {
 }
 
 /** No state contains duplicates, so a read that lists an element twice is always inconsistent. */
-const same = (a: SetState, b: SetState): boolean =>
-  a.length === b.length && a.every((name, at) => name === b[at]);
+function isListOf(state: SetState, list: Json): boolean {
+  // A search tries a read on many states, and naming its elements is slow.
+  if (Array.isArray(list) && list.length !== state.length) return false;
+  const names = namesOf(list);
+  return names.length === state.length && state.every((name, at) => name === names[at]);
+}
 
 function step(state: SetState, { f, value }: Input, output: Output): SetState | 'inconsistent' {
   const name = nameOfValue(value);
@@ -30,7 +36,7 @@ function step(state: SetState, { f, value }: Input, output: Output): SetState | 
     case 'contains':
       return output === 'unknown' || output.value === state.includes(name) ? state : 'inconsistent';
     case 'read':
-      return output === 'unknown' || same(state, namesOf(output.value)) ? state : 'inconsistent';
+      return output === 'unknown' || isListOf(state, output.value) ? state : 'inconsistent';
     default:
       throw new TypeError(`a set has no operation '${f}'`);
   }

@@ -11,19 +11,19 @@ export class PairMap {
   // Allocated lazily, because many maps stay empty.
   private keys = none;
   private values = none;
-  private count = 0;
+  size = 0;
 
   /** The value of the pair, or undefined. */
   get(a: number, b: number): number | undefined {
-    if (this.count === 0) return undefined;
+    if (this.size === 0) return undefined;
     const slot = this.slot(a, b);
     return this.keys[2 * slot] === -1 ? undefined : this.values[slot];
   }
 
   /** Inserts a pair, which must not be present yet. */
   add(a: number, b: number, value: number): void {
-    if (2 * (this.count + 1) > this.values.length) this.grow();
-    this.count++;
+    if (2 * (this.size + 1) > this.values.length) this.grow();
+    this.size++;
     const slot = this.slot(a, b);
     this.keys[2 * slot] = a;
     this.keys[2 * slot + 1] = b;

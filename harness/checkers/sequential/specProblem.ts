@@ -5,6 +5,7 @@ import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
 import { groupBy } from '../graph/groups.ts';
+import { PairMap } from '../linearizable/pairMap.ts';
 import { sessionNumbers } from '../sessionNumbers.ts';
 import { impossible, type Problem } from './problem.ts';
 
@@ -67,7 +68,7 @@ class StepCache {
   private readonly spec: SequentialSpec;
   private readonly states: unknown[] = [];
   private readonly numberOf = new Map<string, number>();
-  private readonly known = new Map<number, number>();
+  private readonly known = new PairMap();
   private characters = 0;
 
   constructor(history: History, spec: SequentialSpec, initial: unknown) {
@@ -81,12 +82,11 @@ class StepCache {
   }
 
   after(row: number, state: number): number {
-    const cacheKey = state * this.history.operations.length + row;
-    const known = this.known.get(cacheKey);
+    const known = this.known.get(state, row);
     if (known !== undefined) return known;
     const next = this.spec.step(this.states[state], this.inputOf(row), this.outputOf(row));
     const nextId = next === 'inconsistent' ? impossible : this.number(next);
-    if (this.known.size < stepsMax) this.known.set(cacheKey, nextId);
+    if (this.known.size < stepsMax) this.known.add(state, row, nextId);
     return nextId;
   }
 
