@@ -110,7 +110,9 @@ class Relaxer {
     const newWords = this.automaton.words - words;
     this.nodesLeft -=
       (search?.nodes ?? 0) + this.problem.length / operationsPerNode + newWords / wordsPerNode;
-    if (this.automaton.allowance.wordsLeft < 0 || this.effort.isCutShort) this.nodesLeft = 0;
+    // States stay allocated, so once they fill the memory, later checks would only pay for their setup.
+    const isFull = search?.status === 'out-of-memory' && search.groups.count <= groupsMax;
+    if (isFull || this.automaton.allowance.wordsLeft < 0 || this.effort.isCutShort) this.nodesLeft = 0;
     return search?.status === 'not-linearizable';
   }
 
