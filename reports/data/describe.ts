@@ -91,6 +91,10 @@ export function describeOperation(
   const failed = outcomeSigns[shownOutcomeOf({ operation, outcome })];
   if (operation.description !== undefined) return `${visible(operation.description, lengthMax)}${failed}`;
   if (isRequest(invocation)) return `${describeExchange(operation, lengthMax ?? 200)}${failed}`;
+  if (f === 'txn' && completion?.type === 'ok') {
+    const micros = formatSafely(completion.value, (value) => describeMicros(value, true) ?? '');
+    if (micros !== '') return `${f} ${visible(micros, lengthMax)}`;
+  }
   if (f === 'cas' && Array.isArray(invocation.value) && invocation.value.length === 2) {
     const [from = null, to = null] = invocation.value as readonly Json[];
     return `cas ${show(from)} → ${show(to)}${failed}`;
@@ -99,9 +103,6 @@ export function describeOperation(
   const request =
     invocation.value === null ? f : `${f} ${visible(formatSafely(invocation.value, formatInput), lengthMax)}`;
   if (outcome !== 'ok' || completion === undefined) return `${request}${failed}`;
-  const micros =
-    f === 'txn' ? formatSafely(completion.value, (value) => describeMicros(value, true) ?? '') : '';
-  if (micros !== '') return `${f} ${visible(micros, lengthMax)}`;
   // A write echoes its argument, which is not worth repeating.
   const hasResult =
     (invocation.value === null || completion.value !== null) &&

@@ -16,8 +16,8 @@ const errorLengthMax = 150;
 /** A line for each disputed write that got an error status, and one for the last earlier response without a usable result. */
 export function oddResponses(violation: Violation, run: FailedRun, language: Language): readonly string[] {
   const culprit = observationsOf(violation.diagnosis.witness)[0]?.operation;
-  if (culprit === undefined) return [];
   const errorOf = ({ operation }: TimedOperation): string => operation.completion?.error ?? '';
+  if (culprit === undefined || !run.operations.some(errorOf)) return [];
   const refused = writesBehind(violation, run).filter(
     (write) => write !== culprit && decodeError(errorOf(write)).code === 'status',
   );
