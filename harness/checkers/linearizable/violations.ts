@@ -14,6 +14,7 @@ import { earliestRefutation, type Refuted } from './earliest.ts';
 import { Effort } from './effort.ts';
 import { caveat, explain, shownPrefixOf, type ShownPrefix } from './explain.ts';
 import { furthestOf } from './furthest.ts';
+import { keepForReport } from './linearize.ts';
 import type { Search } from './search.ts';
 import { searchOf } from './searchOf.ts';
 import { SpecError } from './specError.ts';
@@ -70,6 +71,7 @@ export class Violations {
       const effort = new Effort(this.budget, isDetailed);
       try {
         const furthest = furthestOf(refuted, effort);
+        if (!effort.isCutShort) keepForReport(history, { search: refuted, initial: this.initial, furthest });
         return explain({ history, key, problem, automaton, furthest, isDetailed, effort });
       } catch (error) {
         // Explaining visits states that the search pruned, and the spec may throw on them.

@@ -2,11 +2,15 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { nodeBudget, unlimited } from '../../../../harness/checkers/budget.ts';
+import type { Checker } from '../../../../harness/checkers/checker.ts';
 import { linearizable } from '../../../../harness/checkers/linearizable/linearizable.ts';
 import { operationsOf, type Op, type Operation } from '../../../../harness/contract/event.ts';
 import type { Linearization } from '../../../../harness/contract/linearization.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
+import { counter } from '../../../../harness/specs/counter.ts';
+import { queue } from '../../../../harness/specs/queue.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { behaviours, correctHistory, drawFrom, corrupted } from '../randomHistory.ts';
 
@@ -38,6 +42,22 @@ function assertReal(found: Linearization, ops: readonly Op[], spec: SequentialSp
   if (found.blocked) assert.equal(endOf(left.get(found.blocked.op) as Operation), firstLeft);
 }
 
+/** The operations of each round overlap, and complete in the order given. */
+function inRounds(rounds: readonly (readonly (readonly [f: string, input: Json, output: Json])[])[]): Op[] {
+  return rounds
+    .flatMap((round) => [
+      ...round.map(([f, value], process) => ({ type: 'invoke' as const, process, f, value })),
+      ...round.map(([f, , value], process) => ({ type: 'ok' as const, process, f, value })),
+    ])
+    .map((event, index) => ({ ...event, index, timeNs: index }));
+}
+
+function linearized(checker: Checker, history: History): { found: Linearization; nodes: number } {
+  let nodes = 0;
+  const [found] = checker.linearize!(history, { spend: (count) => (nodes += count) >= 0 });
+  return { found: found!, nodes };
+}
+
 describe('the linearization for a report', () => {
   const shape = { operations: 14, processes: 4, keys: 2, crashOneIn: 6, failOneIn: 8 };
   const tapes = fc.array(fc.nat(1_000), { minLength: 250, maxLength: 250 });
@@ -50,8 +70,11 @@ describe('the linearization for a report', () => {
           const draw = drawFrom(tape);
           const ops = corrupted(correctHistory(behaviour, draw, shape), draw, wrong);
           const checker = linearizable(behaviour.spec);
-          const { valid, anomalies } = checker.check(History.of(ops), unlimited);
+          const history = History.of(ops);
+          const { valid, anomalies } = checker.check(history, unlimited);
           const all = checker.linearize?.(History.of(ops), unlimited) ?? [];
+          assert.ok(anomalies.every(({ explanation }) => explanation !== ''));
+          assert.deepEqual(checker.linearize?.(history, unlimited), all, 'differs after the explanations');
           for (const found of all) {
             assertReal(found, ops, behaviour.spec);
             assert.equal(found.valid, !anomalies.some(({ key }) => key === found.key));
@@ -63,6 +86,28 @@ describe('the linearization for a report', () => {
         { seed: 24, numRuns: 50 },
       );
     assert.deepEqual(seen, new Set([true, false]));
+  });
+
+  it('costs little if the search is stuck near the start of a long history', () => {
+    const pairs = Array.from({ length: 20 }, (_, at) => [2 * at, 2 * at + 1]);
+    const ops = inRounds([
+      ...pairs.map((pair) => pair.map((element) => ['enqueue', element, element] as const)),
+      ...pairs.flatMap((pair) => pair.toReversed().map((element) => [['dequeue', null, element] as const])),
+      ...Array.from({ length: 4_000 }, () => [['dequeue', null, null] as const]),
+    ]);
+    const { found, nodes } = linearized(linearizable(queue), History.of(ops));
+    assert.ok(found.steps.length >= 40);
+    assertReal(found, ops, queue);
+    assert.ok(nodes < 30_000, `${nodes} nodes`);
+  });
+
+  it('takes a violation from its explanation, unless that had another initial state', () => {
+    const history = History.of(inRounds([[['read', null, 0]], [['add', 3, 3]], [['read', null, 3]]]));
+    const checker = linearizable(counter, { initial: 2 });
+    assert.deepEqual(checker.check(history, unlimited).anomalies[0]?.ops, [0, 1]);
+    const { found, nodes } = linearized(checker, history);
+    assert.deepEqual([found.blocked, nodes], [{ op: 0, states: ['2'] }, 0]);
+    assert.equal(linearized(linearizable(counter, { initial: 0 }), history).found.valid, true);
   });
 
   it('is a legal prefix, marked unknown, when the budget runs out', () => {
