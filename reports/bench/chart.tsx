@@ -99,7 +99,7 @@ export function Chart(props: ChartProps): JSX.Element {
   const height = footerTop + footer.length * labelPitch + 6;
   const titleScale = Math.min(1, (chartWidth - 12) / (title.length * letterWidths.title));
   return (
-    <div class={addedHeight === 0 ? 'scroll even' : 'scroll'}>
+    <div class={addedHeight === 0 ? 'scroll even' : 'scroll'} data-title={title}>
       <svg
         class="plot chart"
         id={id}

@@ -110,7 +110,7 @@ thead td{border-top:0}
 @media screen{.scripted .save{display:flex}}
 .small-print{display:none}
 .small-print .plot{display:inline;width:14px}
-.bars-table caption{font-weight:400;font-size:.88rem}
+.bars-table caption{max-width:calc(100vw - 32px);font-weight:400;font-size:.88rem}
 ${series}
 .line{fill:none;stroke:var(--series);stroke-width:1.7}
 .line.recommended{stroke-width:3}
@@ -141,7 +141,6 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .sentence strong{font-size:1.6rem}
 .key-metrics{grid-template-columns:1fr 1fr}
 .answer-plot .scroll{padding-left:14px}
-.answer-plot svg.chart{overflow:visible}
 .answer,.answer-plot{padding-inline:12px}
 .plane{border-spacing:3px;width:100%;margin:0}
 .of-4,.of-5,.of-6,.of-7{width:40rem}
@@ -152,10 +151,11 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .plane .chip{margin:0 4px 0 0;padding:0 6px}
 .plane td.cell{padding:6px 5px}
 .plane .shown b{font-size:1rem}
-.chart{min-width:0;font-size:16px}
-.plot .line-name{font-size:14px}
-.y-name,.chart .remark,.chart .key{display:none}
-.even .chart{aspect-ratio:${chartWidth}/${chartHeight}}
+.even{padding-right:14px}
+.even .chart{overflow:visible;min-width:0;font-size:16px;aspect-ratio:${chartWidth}/${chartHeight}}
+.even .line-name{font-size:14px}
+.y-name,.chart :is(.plot-title,.remark,.key){display:none}
+.scroll[data-title]::before{content:attr(data-title);display:block;margin-bottom:-18px;font-size:.88rem;font-weight:650}
 .small-print{display:flex}
 .answer-plot .chart,.answer-plot .chart .line-name{font-size:18px}
 .answer-plot .chart :is(.leader,.line-name:not(.chosen)){display:none}

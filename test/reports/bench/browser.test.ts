@@ -239,6 +239,18 @@ describe('the benchmark page in a browser', () => {
     assert.equal(await page.evaluate('document.documentElement.scrollWidth'), 390);
   });
 
+  it('cuts off no text of a chart or a caption on a phone', async () => {
+    const results = withTolerances(quorumBench(1, [3, 5]));
+    const { page } = await open(renderBench(results, {}, { language: 'es' }), { width: 400 });
+    await page.evaluate(`document.querySelectorAll('details').forEach((one) => (one.open = true))`);
+    const cutOff = `[...document.querySelectorAll('.chart text, .bars-table caption')].filter((text) => {
+      const chart = text.closest('.chart');
+      const frame = chart && getComputedStyle(chart).overflow !== 'visible' ? chart : text.closest('.scroll');
+      return text.getBoundingClientRect().right > frame.getBoundingClientRect().right + 1;
+    }).map((text) => text.textContent)`;
+    assert.deepEqual(await page.evaluate(cutOff), []);
+  });
+
   it('keeps the verdict of each cell, which links to its counterexample, where space is short', async () => {
     const { page } = await openFolded(renderBench(quorumBench(1, [7]), {}), { width: 390 });
     assert.equal(await page.locator('.cell li:visible', { hasText: 'linearizable' }).count(), 49);
