@@ -33,7 +33,7 @@ export function App({ player }: PlayerProps): JSX.Element {
           {words.seeking} <progress max={seekingUs} value={playground.nowUs} />
         </label>
       )}
-      <footer class="note keys">{words.keys}</footer>
+      <footer class="note keys">{words.keys(player.lesson === null)}</footer>
     </PageLanguage.Provider>
   );
 }

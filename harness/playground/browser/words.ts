@@ -153,7 +153,8 @@ const en = {
     finish: 'everything healed; final reads',
   },
   all: 'all',
-  keys: 'Keys: Space plays or pauses, → steps, ← rewinds, 1–9 select a node, R reads, W writes. While paused, Tab reaches each message.',
+  keys: (canAsk: boolean): string =>
+    `Keys: Space plays or pauses, → steps, ← rewinds, 1–9 select a node${canAsk ? ', R reads, W writes' : ''}. While paused, Tab reaches each message.`,
 };
 
 export type Words = typeof en;
@@ -308,7 +309,8 @@ const es: Words = {
     finish: 'todo reparado; lecturas finales',
   },
   all: 'todos',
-  keys: 'Teclas: Espacio anima o pausa, → avanza un paso, ← rebobina, 1–9 eligen un nodo, R lee, W escribe. En pausa, Tab llega a cada mensaje.',
+  keys: (canAsk) =>
+    `Teclas: Espacio anima o pausa, → avanza un paso, ← rebobina, 1–9 eligen un nodo${canAsk ? ', R lee, W escribe' : ''}. En pausa, Tab llega a cada mensaje.`,
 };
 
 export const words: ByLanguage<Words> = { en, es };

@@ -239,10 +239,12 @@ describe('the playground in a browser', function () {
     await open();
     await click('Kill');
     await page.waitForURL(/session=/);
+    assert.match(await textOf('.keys'), /R reads/);
     await choose('Lesson', 'election');
     await page.waitForURL(/lesson=election/);
     await page.locator('.cluster').press('r');
     assert.deepEqual([await count('.disc.down'), await count('.lesson')], [0, 1]);
+    assert.doesNotMatch(await textOf('.keys'), /R reads/);
     await page.goBack();
     await page.waitForSelector('.disc.down');
   });
