@@ -152,7 +152,7 @@ function witness(described: Described): string {
 function otherAnomaly({ observations }: OtherWitness, explanation: string): string {
   const [wrong, ...rest] = observations
     .slice(0, 4)
-    .map((each) => `«${labelOf(each.operation.operation, 60, 'es')}» en ${nodeOf(each)}`);
+    .map(({ operation, node }) => `«${labelOf(operation.operation, 60, 'es')}»${node ? ` en ${node}` : ''}`);
   const proof = capitalised(explanation);
   if (wrong === undefined) return proof;
   const others = `${rest.join(', ')}${observations.length > 4 ? ' y otras operaciones' : ''}`;

@@ -61,6 +61,10 @@ describe('the explanation of a stale read', () => {
       explain(twice, { language: es }).what,
       'El resultado de «cas 1 → 3» en n2 es incompatible con «cas 1 → 2» en n1. As the checker says.',
     );
+    assert.equal(
+      explain(twice.replaceAll(/@n\d/g, '   '), { language: es }).what,
+      'El resultado de «cas 1 → 3» es incompatible con «cas 1 → 2». As the checker says.',
+    );
   });
 
   it('adapts the advice to the model', () => {
@@ -580,6 +584,16 @@ describe('the explanation of other anomalies', () => {
     assert.equal(explain(drawing, { kind: 'unanswered' }).cause, undefined);
     for (const bands of [[], [band('pause', 'n2', 0, 9)]])
       assert.equal(explain(drawing, { kind: 'not-refused', bands }).cause, undefined);
+  });
+
+  it('names a partition once if it is why a write had to be rejected', () => {
+    const since = 'the node that received the request was partitioned from the majority';
+    const { what } = explain('p0@n1  |- x: write 1 -|', {
+      kind: 'not-refused',
+      bands: [band('partition', 'n1', 0, 9)],
+      expected: { op: 0, outcome: 'refusal', since },
+    });
+    assert.equal(what, `n1 acknowledged write 1, which it should have rejected: ${since}.`);
   });
 
   it('distinguishes values that changed type, were never written, or were written by a failed write', () => {
