@@ -267,8 +267,10 @@ export class Clients {
     for (let at = Math.floor(from / gap); !scene.isToScale && at * gap < from + width * unit; at++) {
       const event = firstWhere(positions.length, (one) => scene.positionOf(one) > Math.max(0, at * gap));
       const text = model.isTimed ? atSeconds(model.timesNs[event] ?? 0, language) : `op ${event}`;
-      if (event < positions.length && scene.positionOf(event) < (at + 0.5) * gap)
-        ticks.push([scene.positionOf(event), text]);
+      const position = scene.positionOf(event);
+      // Without its first digits, a time would read as another one.
+      if (event < positions.length && position >= from && position < (at + 0.5) * gap)
+        ticks.push([position, text]);
     }
     return ticks.flatMap(([position, text]) => [
       svg('path', { class: 'tick-mark', d: `M${scene.xOf(position)} 5v14` }),

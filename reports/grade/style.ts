@@ -47,7 +47,7 @@ figure{margin:.8rem 0}
 .matrix th{white-space:normal}
 .matrix td{white-space:nowrap}
 .matrix thead th{vertical-align:bottom}
-.matrix thead small{display:block;font-weight:400;color:var(--muted)}
+.matrix thead small{display:block;font-weight:400;color:var(--muted);white-space:nowrap}
 .matrix button{display:block;border:0;background:none;padding:0;max-width:11rem;color:var(--ink);font-size:.8rem;font-weight:400;line-height:1.25;text-align:left;overflow-wrap:normal}
 @media (max-width:640px){.matrix button{width:max-content;max-width:8rem}}
 .matrix th[aria-sort] button{text-decoration:underline}

@@ -56,6 +56,6 @@ export const storyStyle = `${positions}
 .listing mark{background:color-mix(in srgb,var(--link) 14%,transparent);color:inherit}
 .listing i{margin-left:2ch;color:var(--link);font-family:system-ui,sans-serif}
 .step-code{grid-column:1/-1}
-@media (max-width:640px){.sequence{margin-left:18px;font-size:12px}.heads{top:0}.when{width:20px;overflow:hidden}.row p{margin-left:min((var(--at) + .5)*var(--lane) + 8px,25%)}.back:not(.answer) p{margin-left:0;margin-right:min(100% - (var(--at) + var(--span) + .5)*var(--lane) + 8px,25%)}.state-note{padding:1px}.state-note .log i{padding:0 1px;font-size:10px;white-space:normal}.state-note,.state-note .raft{font-size:10.5px}}
+@media (max-width:640px){.sequence{margin-left:18px;font-size:12px}.heads{top:0}.when{width:20px;overflow:hidden}.row p{margin-left:min((var(--at) + .5)*var(--lane) + 8px,25%)}.back:not(.answer) p{margin-left:0;margin-right:min(100% - (var(--at) + var(--span) + .5)*var(--lane) + 8px,25%)}.state-note{padding:1px}.state-note .log i{padding:0 1px;font-size:10px;white-space:normal}.state-note,.state-note .raft{font-size:10.5px}.state-note .raft>b{font-size:9.5px;font-weight:400}}
 @media (min-width:641px){.step-body{grid-column:span 2}.step-code{grid-column:span 3}}
 @media print{#story-steps:not([hidden]){display:none}.heads{position:relative;top:0}.row{break-inside:avoid}}`;

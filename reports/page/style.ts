@@ -80,6 +80,7 @@ pre.listing{margin:.3rem 0;padding:6px 10px;background:var(--ground);border-radi
 .repro p{flex:1 0 100%;margin:0;font-size:.9rem}
 .repro span{color:var(--muted);font-size:.85rem}
 .repro code{flex:1 1 20rem;font-size:.85rem;overflow-wrap:anywhere;user-select:all}
+.repro bdi{display:inline-block}
 button{font:inherit;font-size:.85rem;color:var(--ink);background:var(--panel);border:1px solid var(--muted);border-radius:6px;padding:3px 12px;cursor:pointer}
 
 .violation{border-top:1px solid var(--line);margin-top:14px;padding-top:2px}
@@ -98,6 +99,7 @@ th,td{text-align:left;vertical-align:top;padding:5px 12px 5px 0;border-top:1px s
 thead th{color:var(--muted);font-weight:600;font-size:.82rem;border-top:0;white-space:nowrap}
 tbody th{font-weight:600;min-width:8.5rem}
 #environment th{width:11rem;font-weight:500;color:var(--muted)}
+#environment .figures td{overflow-wrap:normal}
 .figures td{font-variant-numeric:tabular-nums}
 td p{margin:.2rem 0}
 .reason{color:var(--undecided)}

@@ -82,28 +82,30 @@ function Schedule({ schedule }: Pick<ReportView['config'], 'schedule'>): JSX.Ele
     <details>
       <summary>{words.schedule(schedule.length)}</summary>
       {schedule.length > scheduleMax && <p class="note">{words.showing(scheduleMax, schedule.length)}</p>}
-      <table class="figures">
-        <thead>
-          <tr>
-            {words.columns.map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {schedule.slice(0, scheduleMax).map(({ id, fault, atMs, durationMs, params }) => (
-            <tr key={id}>
-              <td>{id}</td>
-              <td>{visible(fault, 40)}</td>
-              <td>{duration(atMs * 1e6, language)}</td>
-              <td>{duration(durationMs * 1e6, language)}</td>
-              <td>{visibleJson(params, 300)}</td>
+      <div class="scroll" tabindex={0}>
+        <table class="figures">
+          <thead>
+            <tr>
+              {words.columns.map((name) => (
+                <th key={name} scope="col">
+                  {name}
+                </th>
+              ))}
             </tr>
-          ))}
-        </tbody>
-      </table>
+          </thead>
+          <tbody>
+            {schedule.slice(0, scheduleMax).map(({ id, fault, atMs, durationMs, params }) => (
+              <tr key={id}>
+                <td>{id}</td>
+                <td>{visible(fault, 40)}</td>
+                <td>{duration(atMs * 1e6, language)}</td>
+                <td>{duration(durationMs * 1e6, language)}</td>
+                <td>{visibleJson(params, 300)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
     </details>
   );
 }

@@ -117,6 +117,35 @@ describe('a page in a browser', () => {
       assert.deepEqual(await page.evaluate(beyond), [0, 0, 0, 0]);
     });
 
+    it('labels no time that starts left of the history in view', async () => {
+      const { page } = await open(renderReport(small), { link: '#op=500' });
+      for (let pans = 0; pans < 8; pans++) {
+        await page.keyboard.press('Shift+ArrowRight');
+        assert.notEqual(await page.locator('#clients .tick-mark').count(), 0);
+        assert.equal(await page.locator('#clients .tick-mark[d^="M-"]').count(), 0);
+      }
+    });
+
+    it('breaks a command between its words', async () => {
+      const repro = `ordeal jepsen ${'--time-limit 30 --seed 1 '.repeat(8)}--no-install`;
+      const html = renderReport({ ...small, results: { ...small.results, repro } });
+      const { page } = await open(html, { width: 400 });
+      const linesOfWords = `(() => {
+        const texts = document.createTreeWalker(document.querySelector('#repro'), NodeFilter.SHOW_TEXT);
+        const lines = new Set(), range = new Range();
+        while (texts.nextNode())
+          for (const { index, 0: word } of texts.currentNode.data.matchAll(/\\S+/g)) {
+            range.setStart(texts.currentNode, index);
+            range.setEnd(texts.currentNode, index + word.length);
+            lines.add(range.getClientRects().length);
+          }
+        return [...lines];
+      })()`;
+      assert.deepEqual(await page.evaluate(linesOfWords), [1]);
+      await page.click('#repro');
+      assert.equal(await page.evaluate('String(getSelection())'), repro);
+    });
+
     it('draws the deciding operations on a phone, and keeps the lane labels in view when a diagram scrolls', async () => {
       const anomalies = small.results.checkers['linearizable']?.anomalies.map((one) => ({
         ...one,
