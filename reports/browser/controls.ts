@@ -1,7 +1,8 @@
-/** Handles the explorer's input: keyboard, pointer, toolbar and links. The URL always reflects the current view. */
-import { filterFields, linkTo, noFilter, parseLink } from '../explorer/filter.ts';
+/** Handles the explorer's input: keyboard, pointer, toolbar and links. The address's query holds the view. */
+import { filterFields, filterIn, noFilter, parseLink } from '../explorer/filter.ts';
 import type { Model, Row } from '../explorer/model.ts';
 import type { Scene } from '../explorer/scene.ts';
+import { Address } from './address.ts';
 import { margin } from './clients.ts';
 import { listedRows, positionIn } from './details.ts';
 import { boundsOf, byId, clamp, html } from './dom.ts';
@@ -9,16 +10,28 @@ import { Explorer } from './explorer.ts';
 import { reveal } from './folds.ts';
 import { say } from './words.ts';
 
-const toScale = '&time=to-scale';
-
 /** Returns a function that follows a link such as `#op=12`. */
 export function startExplorer(model: Model): (link: string) => void {
   const explorer = new Explorer(model);
   const { scene, stage } = explorer;
-  const update = (): void => {
-    const link = linkTo(scene.selected?.id, scene.filter) + (scene.isToScale ? toScale : '');
+  const show = (fields: URLSearchParams): void => {
+    scene.isToScale = fields.has('time');
+    if (fields.has('span'))
+      scene.arrange(filterIn(fields), scene.isToScale, rowOfEvent(model, fields.get('op')));
+    else if (explorer.blamed.length > 0) showViolation(scene, explorer.blamed[0]);
+    else showFirstServed(scene);
+    scene.frame(Number(fields.get('left')), Number(fields.get('span')));
     explorer.draw();
-    if (link !== location.hash) history.replaceState(null, '', link);
+  };
+  const address = new Address(show);
+  const update = (): void => {
+    // The page shows the rounded view that its address has.
+    const [left, span] = [Math.round(scene.from), Math.round(scene.width * scene.unit)];
+    scene.frame(left, span);
+    explorer.draw();
+    const [op, time] = [String(scene.selected?.id ?? ''), scene.isToScale ? 'to-scale' : ''];
+    address.record({ ...scene.filter, op, time, left: String(left), span: String(span) }, false);
+    if (location.hash !== '#history') history.replaceState(null, '', '#history');
   };
   const open = (link: string): void => {
     const { op, filter } = parseLink(link) ?? {};
@@ -26,7 +39,7 @@ export function startExplorer(model: Model): (link: string) => void {
     reveal(stage);
     explorer.measure();
     const row = rowOfEvent(model, op);
-    scene.arrange(filter, link.includes(toScale), row);
+    scene.arrange(filter, scene.isToScale, row);
     scene.select(row);
     // A link with other filters was made from a view, and restores it.
     if (filterFields.every((name) => name === 'key' || filter[name] === '')) scene.revealProof();
@@ -36,16 +49,11 @@ export function startExplorer(model: Model): (link: string) => void {
     stage.focus({ preventScroll: true });
   };
 
-  const [blamed] = explorer.blamed;
-  if (blamed === undefined) showFirstServed(scene);
-  else showViolation(scene, blamed);
-  explorer.draw();
+  address.follow();
   new ResizeObserver(() => {
     const { width } = scene;
     explorer.measure();
-    if (scene.width === width) return;
-    if (scene.isolated) scene.arrange(scene.filter, scene.isToScale);
-    explorer.draw();
+    if (scene.width !== width) show(new URLSearchParams(location.search));
   }).observe(stage);
   listenToKeys(explorer, update);
   listenToPointer(explorer, update);
@@ -167,10 +175,18 @@ function listenToPointer(explorer: Explorer, update: () => void): void {
     explorer.draw();
   };
   clients.onpointerup = (event) => {
-    if (Math.abs(event.clientX - origin.x) >= 4) return;
-    scene.selected = explorer.clients?.rowAt(...pointOf(event)) ?? scene.selected;
+    if (Math.abs(event.clientX - origin.x) < 4)
+      scene.selected = explorer.clients?.rowAt(...pointOf(event)) ?? scene.selected;
     update();
   };
+  clients.onpointercancel = minimap.onpointerup = minimap.onpointercancel = update;
+  // Browsers limit how often an address may change, so a wheel's many events are recorded at the next other input.
+  let hasWheeled = false;
+  for (const type of ['pointermove', 'keydown', 'blur'])
+    addEventListener(type, () => {
+      if (hasWheeled) update();
+      hasWheeled = false;
+    });
   // Plain vertical scrolling is left to the page. Browsers report a pinch as Ctrl + wheel.
   clients.onwheel = (event) => {
     const { ctrlKey, metaKey, deltaX, deltaY } = event;
@@ -179,6 +195,7 @@ function listenToPointer(explorer: Explorer, update: () => void): void {
     else return;
     event.preventDefault();
     explorer.draw();
+    hasWheeled = true;
   };
   minimap.onpointerdown = minimap.onpointermove = ({ type, pointerId, clientX }) => {
     if (type === 'pointerdown') minimap.setPointerCapture(pointerId);

@@ -38,7 +38,9 @@ export function linkTo(op: number | undefined, filter: Partial<Filter> = {}): st
 /** Returns undefined if the link points to another part of the page. */
 export function parseLink(hash: string): { readonly op: string | null; readonly filter: Filter } | undefined {
   const fields = new URLSearchParams(hash.slice(1));
-  if (!hash.includes('=')) return undefined;
-  const filter = Object.fromEntries(filterFields.map((name) => [name, fields.get(name) ?? '']));
-  return { op: fields.get('op'), filter: { ...noFilter, ...filter } };
+  return hash.includes('=') ? { op: fields.get('op'), filter: filterIn(fields) } : undefined;
+}
+
+export function filterIn(fields: URLSearchParams): Filter {
+  return { ...noFilter, ...Object.fromEntries(filterFields.map((name) => [name, fields.get(name) ?? ''])) };
 }

@@ -151,6 +151,13 @@ export class Scene {
     this.from = Math.max(-margin, Math.min(from, this.extent + margin - this.width * this.unit));
   }
 
+  /** Sets the viewport, unless these numbers describe none. */
+  frame(from: number, span: number): void {
+    if (![from, span].every(Number.isSafeInteger) || span < 1) return;
+    this.unit = span / this.width;
+    this.panTo(from);
+  }
+
   /** Keeps the pixel `x` in place. A factor of 0 shows everything. */
   zoom(factor: number, x: number): void {
     const fixed = this.from + x * this.unit;

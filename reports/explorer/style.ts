@@ -12,7 +12,7 @@ export const explorerStyle = `
 #minimap .info,#minimap .open,#clients .dense.info,#clients .dense.open{fill:var(--info)}
 #minimap .blamed{fill:var(--bad)}
 #minimap .window{fill:var(--ink);fill-opacity:.12;stroke:var(--ink);stroke-width:1.5}
-#stage{max-height:70vh;overflow:hidden auto;border:1px solid var(--line);border-radius:6px}
+#stage{max-height:70vh;overflow:hidden auto;scrollbar-gutter:stable;border:1px solid var(--line);border-radius:6px}
 #stage.whole{max-height:none}
 #clients{display:block;width:100%;font-size:12px;cursor:grab;user-select:none;touch-action:pan-y}
 #clients text{fill:var(--ink)}

@@ -1,4 +1,4 @@
-/** The state of a class's table and of a run's timeline, and the links between pages. */
+/** The state of a class's table and of a run's timeline and history, and the links between pages. */
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -108,9 +108,15 @@ describe('the address of a page', function () {
     const span = (page: Page): Promise<string> => page.evaluate('location.search');
 
     /** From and to are shares of the plot's width. */
-    async function drag(page: Page, from: number, to: number, byTouch: boolean): Promise<void> {
-      await page.locator('#stack canvas').scrollIntoViewIfNeeded();
-      const { x, y, width } = (await page.locator('#stack canvas').boundingBox())!;
+    async function drag(
+      page: Page,
+      from: number,
+      to: number,
+      byTouch: boolean,
+      plot = '#stack canvas',
+    ): Promise<void> {
+      await page.locator(plot).scrollIntoViewIfNeeded();
+      const { x, y, width } = (await page.locator(plot).boundingBox())!;
       const [start, end] = [from, to].map((share) => ({ x: x + share * width, y: y + 20 }));
       if (byTouch) {
         const session = await page.context().newCDPSession(page);
@@ -145,6 +151,62 @@ describe('the address of a page', function () {
       };
       await assertAddressHoldsState(page, visit, { seed: 4, rounds: isDeep ? 30 : 2 });
       assert.deepEqual(consoleMessages, []);
+    });
+
+    /** Following a link to an operation ends with another address. */
+    async function historyIn(page: Page): Promise<unknown> {
+      await page.waitForSelector('html.scripted');
+      await page.evaluate(
+        `new Promise(function poll(done) { location.hash.includes('=') ? setTimeout(poll, 10, done) : done(); })`,
+      );
+      return [
+        await page.innerHTML('#clients'),
+        await page.textContent('#selected'),
+        await page.textContent('#matching'),
+        await page.isChecked('#to-scale'),
+      ];
+    }
+
+    itDeeper("holds the history's selection, filter, pan and zoom", async (isDeep) => {
+      const { page, consoleMessages } = await open(html, { link: '#history' });
+      const keys = ['+', '-', 'Shift+ArrowLeft', 'Shift+ArrowRight', 'ArrowRight', 'k', 'v', 'Escape'];
+      const visit: Visit = {
+        async act(prng) {
+          if ((await page.evaluate('location.hash')) !== '#history')
+            return page.click('nav a[href="#history"]');
+          return prng.pick([
+            () => drag(page, 0.2 + prng.next() / 2, 0.2 + prng.next() / 2, false, '#clients'),
+            () => drag(page, prng.next(), prng.next(), false, '#minimap'),
+            () => page.press('#stage', prng.pick(keys)),
+            () => clickAny(page, '.toolbar button, #to-scale', prng),
+            () => clickAny(page, '#selected a', prng),
+            () => page.click('nav a[href="#checks"]'),
+          ])();
+        },
+        shown: () => historyIn(page),
+      };
+      await assertAddressHoldsState(page, visit, { seed: 5, rounds: isDeep ? 30 : 2 });
+      assert.deepEqual(consoleMessages, []);
+    });
+
+    it("holds the history's view after the wheel has moved it", async () => {
+      const { page } = await open(html, { link: '?op=100&left=2000&span=900#history' });
+      await page.hover('#clients');
+      const before = await page.locator('#minimap .window').getAttribute('x');
+      await page.mouse.wheel(300, 0);
+      await page.waitForSelector(`#minimap .window:not([x="${before}"])`);
+      await page.mouse.move(0, 0);
+      await page.waitForURL(/left=2[1-9]\d\d&op=\d+&span=900/);
+      const shown = await historyIn(page);
+      await page.reload();
+      assert.deepEqual(await historyIn(page), shown);
+    });
+
+    it('ignores a view of the history that is none', async () => {
+      const shownAt = async (view: string) => historyIn((await open(html, { link: `?op=0&${view}` })).page);
+      const expected = await shownAt('span=');
+      for (const view of ['span=-5', 'span=1e-300', 'span=Infinity', 'span=900&left=x'])
+        assert.deepEqual(await shownAt(view), expected, view);
     });
 
     it('zooms by touch, and pans by keyboard', async () => {

@@ -26,6 +26,13 @@ const hoverOverMark = `(() => {
   }
 })()`;
 
+/** The page's query, without the explorer's viewport. */
+async function selectionIn(page: Page): Promise<string> {
+  const fields = new URLSearchParams(await page.evaluate<string>('location.search'));
+  for (const name of ['left', 'span']) fields.delete(name);
+  return fields.toString();
+}
+
 describe('a page in a browser', () => {
   const open = pageOpener();
 
@@ -50,7 +57,7 @@ describe('a page in a browser', () => {
       const tip = (await page.textContent('.tip')) ?? '';
       const [, op] = /^k\d (?:read|write|cas).*: (?:ok|refused|failed|unknown)op (\d+) · n\d/.exec(tip) ?? [];
       await page.mouse.click(...mark);
-      assert.equal(await page.evaluate('location.hash'), `#op=${op}`, tip);
+      assert.equal(await selectionIn(page), `op=${op}`, tip);
       await page.goBack();
       assert.equal(await page.evaluate('location.hash'), '#overview');
       assert.deepEqual(consoleMessages, []);
@@ -235,7 +242,7 @@ describe('a page in a browser', () => {
     const steps = (page: Page): Promise<string[]> => page.locator('#steps tbody tr').allInnerTexts();
     const press = async (page: Page, key: string): Promise<unknown> => {
       await page.keyboard.press(key);
-      return page.evaluate('location.hash');
+      return selectionIn(page);
     };
 
     it('opens at the violation, with the longest partial linearization and its states', async () => {
@@ -288,16 +295,16 @@ describe('a page in a browser', () => {
     it('is usable with the keyboard alone, and keeps a link to the selection in the address', async () => {
       const { page } = await open(html, { link: '#op=0' });
       for (const [key, link] of [
-        ['ArrowRight', '#op=2'],
-        ['ArrowUp', '#op=3'],
-        ['ArrowDown', '#op=2'],
-        ['ArrowDown', '#op=6'],
-        ['k', '#op=6&key=y'],
-        ['End', '#op=16&key=y'],
-        ['ArrowLeft', '#op=14&key=y'],
-        ['v', '#op=12&key=x'],
-        ['Escape', '#op=12'],
-        ['Home', '#op=0'],
+        ['ArrowRight', 'op=2'],
+        ['ArrowUp', 'op=3'],
+        ['ArrowDown', 'op=2'],
+        ['ArrowDown', 'op=6'],
+        ['k', 'key=y&op=6'],
+        ['End', 'key=y&op=16'],
+        ['ArrowLeft', 'key=y&op=14'],
+        ['v', 'key=x&op=12'],
+        ['Escape', 'op=12'],
+        ['Home', 'op=0'],
       ] as const)
         assert.equal(await press(page, key), link, key);
     });
