@@ -161,5 +161,8 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .answer-plot .chart :is(.leader,.line-name:not(.chosen)){display:none}
 .control{margin:10px 0}
 .control>span{width:100%}
+.control input{scroll-margin-top:10rem}
+.short-answers{position:sticky;top:0;z-index:1;background:var(--panel);border-bottom:1px solid var(--line)}
+.short-answers p{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:3;overflow:hidden;height:3lh;margin:4px 0;font-size:.82rem;line-height:1.3}
 }
 `;

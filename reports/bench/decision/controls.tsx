@@ -10,6 +10,7 @@ import { stalenesses } from '../../../harness/decision/staleness.ts';
 import { Panel } from '../../page/panel.tsx';
 import { viewsBySize } from '../sizes.ts';
 import { PageState } from '../state.ts';
+import { answerOf } from './answer.ts';
 import { decisionOf } from './data.ts';
 
 const readPercents = [5, 25, 50, 75, 95, 99];
@@ -149,6 +150,7 @@ export function Controls(props: {
   return (
     <Panel id="controls" title={words.title}>
       <div id="requirements">
+        <ShortAnswers view={props.view} />
         {choices.map((control) => (
           <Choices key={control.name} {...control} current={current[control.name]} />
         ))}
@@ -162,6 +164,17 @@ export function Controls(props: {
         {words.aboutLatency} {hasTolerances ? words.aboutAvailability : words.onlyMeasured}
       </p>
     </Panel>
+  );
+}
+
+/** On a phone the controls fill the screen, so the answers are repeated above them, at a fixed height. */
+function ShortAnswers({ view }: { readonly view: BenchView }): JSX.Element {
+  return (
+    <div class="narrow short-answers" aria-hidden="true">
+      {viewsBySize(view).map((one) => (
+        <p key={one.size?.count}>{answerOf(decisionOf(one), view.language).sentence}</p>
+      ))}
+    </div>
   );
 }
 

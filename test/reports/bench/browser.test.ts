@@ -111,6 +111,27 @@ describe('the benchmark page in a browser', () => {
     }
   });
 
+  it('keeps the answer for each size in view on a phone, and its controls in place', async () => {
+    const results = withTolerances(quorumBench(1, [3, 5]));
+    const { page } = await openFolded(renderBench(results, {}), {
+      link: '#controls',
+      width: 400,
+      height: 600,
+    });
+    const words = async (selector: string): Promise<string[]> =>
+      (await page.locator(selector).allTextContents()).map((text) => text.replaceAll(/\s/g, ' '));
+    for (const id of ['staleness-any', 'failures-0', 'nines-6', 'readPercent-99']) {
+      const label = page.locator(`[for=${id}]`);
+      await label.evaluate((one) => one.scrollIntoView({ block: 'center' }));
+      const before = await label.boundingBox();
+      await label.click();
+      assert.deepEqual(await label.boundingBox(), before, id);
+      assert.deepEqual(await words('.short-answers p'), await words('.sentence'), id);
+      const box = await page.locator('.short-answers').boundingBox();
+      assert.ok(box && before && box.y >= 0 && box.y + box.height <= before.y, id);
+    }
+  });
+
   it('saves a plot as it is shown, with its requirements', async () => {
     const { page, consoleMessages } = await open(renderBench(bothGrids(), {}), { link: '?readPercent=99' });
     await page.locator('label[for=staleness-0]').click();
