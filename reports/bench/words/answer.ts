@@ -26,7 +26,7 @@ const english = {
   bothTake: (read: string, write: string) => `reads take ${read} and writes ${write} on average`,
   measuredSoFar: 'configuration measured so far',
   noneQualifies: (kind: string, requirements: string) => `No ${kind} is known to ${requirements}.`,
-  acceptWeaker: 'To accept weaker consistency, use --guarantee with another level, or none.',
+  acceptWeaker: 'To accept weaker consistency, run the benchmark again with another --guarantee, or none.',
   inRegions: (regions: number) => ` in ${regions} regions`,
   smallestCluster: (nodes: number, spread: string, name: string) =>
     `The smallest cluster that does has ${plural(nodes, 'node')}${spread}: ${name}. Its latency was not measured.`,
@@ -108,7 +108,8 @@ export const answerWords: ByLanguage<typeof english> = {
     bothTake: (read, write) => `las lecturas tardan ${read} y las escrituras ${write} de media`,
     measuredSoFar: 'configuración medida hasta ahora',
     noneQualifies: (kind, requirements) => `No consta que ninguna ${kind} logre ${requirements}.`,
-    acceptWeaker: 'Para aceptar una consistencia más débil, usa --guarantee con otro nivel, o con none.',
+    acceptWeaker:
+      'Para aceptar una consistencia más débil, repite la medición con otro nivel en --guarantee, o con none.',
     inRegions: (regions) => ` en ${regions} regiones`,
     smallestCluster: (nodes, spread, name) =>
       `El clúster más pequeño que lo logra tiene ${pluralEs(nodes, 'nodo')}${spread}: ${name}. No se midió su latencia.`,

@@ -4,7 +4,7 @@ import { plural, pluralEs } from '../../data/format.ts';
 
 const english = {
   wallClocks:
-    'Its wall-clock timestamps can let a write overwrite a later one, even without a failure. --guarantee no-lost-writes rules that out.',
+    'Its wall-clock timestamps can let a write overwrite a later one, even without a failure. To rule that out, run the benchmark again with --guarantee no-lost-writes.',
   lostInPartition: (lost: number, acknowledged: number) =>
     `A partition lost ${lost} of its ${acknowledged} acknowledged writes.`,
   lossUntested: 'Whether a partition loses acknowledged writes was not tested.',
@@ -57,7 +57,7 @@ export const riskWords: ByLanguage<typeof english> = {
   en: english,
   es: {
     wallClocks:
-      'Con sus marcas de tiempo de reloj físico, una escritura puede sobrescribir otra posterior, incluso sin fallos. --guarantee no-lost-writes lo descarta.',
+      'Con sus marcas de tiempo de reloj físico, una escritura puede sobrescribir otra posterior, incluso sin fallos. Para descartarlo, repite la medición con --guarantee no-lost-writes.',
     lostInPartition: (lost, acknowledged) =>
       `Una partición perdió ${lost} de sus ${acknowledged} escrituras confirmadas.`,
     lossUntested: 'No se probó si una partición pierde escrituras confirmadas.',

@@ -249,7 +249,7 @@ describe('benchmark recommendations', () => {
       question: 'linearizable',
       subject: null,
       sentence: none,
-      tradeOffs: ['To accept weaker consistency, use --guarantee with another level, or none.'],
+      tradeOffs: ['To accept weaker consistency, run the benchmark again with another --guarantee, or none.'],
       details: ['Not tested, or not enough evidence: open.'],
     });
     assert.equal(linearizable(fast)?.sentence, none);

@@ -111,7 +111,9 @@ describe('choosing a configuration', () => {
 describe('the trade-offs of a choice', () => {
   it('warn that wall clocks lose writes, however many disks hold them', () => {
     const warns = bothGrids().answers.map(({ tradeOffs }) =>
-      /can let a write overwrite a later one/.test(String(tradeOffs)),
+      /can let a write overwrite a later one.* run the benchmark again with --guarantee/.test(
+        String(tradeOffs),
+      ),
     );
     assert.deepEqual(warns, [false, true]);
   });
@@ -194,7 +196,7 @@ describe('if no configuration qualifies', () => {
     const oneRound = bothGrids().subjects.filter(({ subject }) => subject.name.includes('one-round'));
     assert.equal(
       notesOf({ ...bothGrids(), subjects: oneRound })[0],
-      'To accept weaker consistency, use --guarantee with another level, or none.',
+      'To accept weaker consistency, run the benchmark again with another --guarantee, or none.',
     );
   });
 
