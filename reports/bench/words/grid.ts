@@ -20,7 +20,7 @@ const english = {
     'While a write is in flight, one read can see it and a later read miss it; and with clock skew, or within one millisecond, a later write can get an earlier timestamp and be lost. ABD therefore queries r replicas before each write, and returns a read only when w replicas have its value.',
   costOfAbd: 'The cost of ABD:',
   slowerWithAbd: (after: string, before: string, n: number, readOne: string, readOneBefore: string) =>
-    `with majorities of ${n} replicas, writes take ${after} instead of ${before}. Every operation needs max(r, w) replicas, so with r=1 w=${n}, reads take ${readOne} instead of ${readOneBefore}`,
+    `with ${n} replicas and majority quorums, writes take ${after} instead of ${before}. Every operation needs max(r, w) replicas, so with r=1 w=${n}, reads take ${readOne} instead of ${readOneBefore}`,
   overlap: 'r + w > n: every read reaches a replica that received the latest acknowledged write',
   noOverlap: 'r + w ≤ n: it may reach none, even without faults',
   star: '★ recommended',
@@ -70,7 +70,7 @@ export const gridWords: ByLanguage<typeof english> = {
       'Mientras una escritura está en curso, una lectura puede verla y otra posterior no; y con relojes desfasados, o dentro de un mismo milisegundo, una escritura posterior puede recibir una marca de tiempo anterior y perderse. Por eso ABD consulta r réplicas antes de cada escritura, y solo responde a una lectura cuando w réplicas tienen su valor.',
     costOfAbd: 'El precio de ABD:',
     slowerWithAbd: (after, before, n, readOne, readOneBefore) =>
-      `con mayorías de ${n} réplicas, las escrituras tardan ${after} en vez de ${before}. Cada operación necesita max(r, w) réplicas, así que con r=1 w=${n} las lecturas tardan ${readOne} en vez de ${readOneBefore}`,
+      `con ${n} réplicas y quórums de mayoría, las escrituras tardan ${after} en vez de ${before}. Cada operación necesita max(r, w) réplicas, así que con r=1 w=${n} las lecturas tardan ${readOne} en vez de ${readOneBefore}`,
     overlap: 'r + w > n: toda lectura llega a una réplica que recibió la última escritura confirmada',
     noOverlap: 'r + w ≤ n: puede no llegar a ninguna, incluso sin fallos',
     star: '★ recomendada',

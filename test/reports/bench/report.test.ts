@@ -89,7 +89,7 @@ describe('the report of a benchmark', () => {
     );
     assert.match(
       text,
-      /r \+ w > n alone is not linearizable.* of 3 replicas, writes take 2\.5 ms instead of 2 ms.* reads take 800 µs instead of 200 µs, and fail/,
+      /r \+ w > n alone is not linearizable.* with 3 replicas and majority quorums, writes take 2\.5 ms instead of 2 ms.* reads take 800 µs instead of 200 µs, and fail/,
     );
     assert.doesNotMatch(text, /with readRepair=off/);
   });
