@@ -25,7 +25,8 @@ const english = {
   errorsUnexplained: 'errors are no violation, but no fault explains them. Commonest',
   errorsWithoutFaults:
     'errors are no violation; nodes that are starting, or late or lost messages, may explain them. Commonest',
-  staleReads: (stale: number, reads: number): string => `${count(stale)} of ${count(reads)} reads were stale`,
+  staleReads: (stale: number, reads: number): string =>
+    `${count(stale)} of ${count(reads)} reads ${stale === 1 ? 'was' : 'were'} stale`,
   allowed: (what: string): string => `${what}, which the tested guarantee allows`,
   held: 'held',
   onlyInPart: (levels: string): string => `this workload can check ${levels} only in part`,
@@ -71,7 +72,8 @@ export const summaryWords: ByLanguage<typeof english> = {
     errorsUnexplained: 'los errores no son una violación, pero ningún fallo los explica. Los más comunes',
     errorsWithoutFaults:
       'los errores no son una violación; pueden deberse a nodos que arrancan, o a mensajes tardíos o perdidos. Los más comunes',
-    staleReads: (stale, reads) => `${count(stale, 'es')} de ${count(reads, 'es')} lecturas fueron obsoletas`,
+    staleReads: (stale, reads) =>
+      `${count(stale, 'es')} de ${count(reads, 'es')} lecturas ${stale === 1 ? 'fue obsoleta' : 'fueron obsoletas'}`,
     allowed: (what) => `${what}, lo que la garantía probada permite`,
     held: 'cumple',
     onlyInPart: (levels) => `esta carga de trabajo solo comprueba ${levels} en parte`,

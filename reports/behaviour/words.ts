@@ -45,7 +45,8 @@ const english = {
   refusals: 'A refusal is no failure.',
   whyRefused: 'The condition was false, as when a cas finds another value or a lock is taken.',
   staleAllowed: 'Stale reads are allowed by what was checked.',
-  stale: (stale: string, reads: string) => `${stale} of ${reads} reads were stale`,
+  stale: (stale: string, reads: string) =>
+    `${stale} of ${reads} reads ${stale === '1' ? 'was' : 'were'} stale`,
   noneStale: (reads: string) => `None of ${reads} reads was stale`,
   lost: 'Acknowledged writes lost',
   wrongTotals: 'Final totals with lost or repeated updates',
@@ -98,7 +99,8 @@ export const behaviourWords: ByLanguage<typeof english> = {
     refusals: 'Un rechazo no es un error.',
     whyRefused: 'La condición era falsa, como cuando un cas encuentra otro valor o un cerrojo está ocupado.',
     staleAllowed: 'Lo que se comprobó permite lecturas obsoletas.',
-    stale: (stale, reads) => `${stale} de ${reads} lecturas fueron obsoletas`,
+    stale: (stale, reads) =>
+      `${stale} de ${reads} lecturas ${stale === '1' ? 'fue obsoleta' : 'fueron obsoletas'}`,
     noneStale: (reads) => `Ninguna de las ${reads} lecturas fue obsoleta`,
     lost: 'Escrituras confirmadas que se perdieron',
     wrongTotals: 'Totales finales con actualizaciones perdidas o repetidas',

@@ -112,6 +112,17 @@ describe('the header of a pass', () => {
     assert.doesNotMatch(headerOf(raft), /drift|Stale reads/);
   });
 
+  it('speaks of one stale read in the singular', () => {
+    const { results } = eventual;
+    const figures = {
+      ...results.figures!,
+      staleReads: { ...results.figures!.staleReads!, stale: 1, reads: 3 },
+    };
+    const run = { ...eventual, results: { ...results, figures } };
+    assert.match(renderReport(run), /1 of 3 reads was stale/);
+    assert.match(renderReport({ ...run, language: 'es' }), /1 de 3 lecturas fue obsoleta/);
+  });
+
   it('counts no stale reads or lost writes if replies could not be read', () => {
     const gaps = [{ code: 'unread-replies', text: 'some replies were unknown' }] as const;
     const header = headerOf({ ...eventual, results: { ...eventual.results, valid: 'unknown', gaps } });

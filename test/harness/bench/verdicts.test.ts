@@ -27,7 +27,7 @@ describe('the verdict on a system', () => {
       valid: false,
       linearizable: false,
       runs: 1,
-      why: '1 of 4000 reads were stale 1 ms after a write was acknowledged',
+      why: '1 of 4000 reads was stale 1 ms after a write was acknowledged',
     });
   });
 

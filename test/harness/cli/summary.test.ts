@@ -282,7 +282,7 @@ describe('the summary of a run', () => {
     const counted = linesOf({ ...held, figures, checkers: { staleness } });
     assert(counted.includes('  acknowledged writes lost: 3'));
     assert(
-      counted.some((line) => /^ {2}1 of 4 reads were stale, which the tested guarantee allows/.test(line)),
+      counted.some((line) => /^ {2}1 of 4 reads was stale, which the tested guarantee allows/.test(line)),
     );
     const unknown = linesOf({ ...held, figures: { convergedMs: null, lost: null, staleReads: null } });
     assert(!unknown.some((line) => /converged|lost|stale/.test(line)));

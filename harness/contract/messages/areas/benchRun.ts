@@ -194,8 +194,8 @@ export const benchRunMessages = {
   }),
   'bench-stale-probes': entry<Texts<'stale' | 'reads' | 'afterMs'>>({
     en: ({ stale, reads, afterMs }) =>
-      `${stale} of ${reads} reads were stale ${afterMs} ms after a write was acknowledged`,
+      `${stale} of ${reads} reads ${stale === 1 ? 'was' : 'were'} stale ${afterMs} ms after a write was acknowledged`,
     es: ({ stale, reads, afterMs }) =>
-      `${stale} de ${reads} lecturas estaban desactualizadas ${afterMs} ms después de confirmarse una escritura`,
+      `${stale} de ${reads} lecturas ${stale === 1 ? 'estaba desactualizada' : 'estaban desactualizadas'} ${afterMs} ms después de confirmarse una escritura`,
   }),
 };
