@@ -85,10 +85,10 @@ describe('the explanations of check', () => {
     const stale = [...done(0, 'write', '1'), ...done(0, 'write', '2'), ...done(1, 'read', 'nil', '1')];
 
     it('and speak of every read only if there are none', () => {
-      assert.match(textOf(edn(...stale)), /1 of 1 reads were stale.*; every read returned/);
+      assert.match(textOf(edn(...stale)), /1 of 1 reads was stale.*; every read returned/);
       for (const unjudged of [done(1, 'read'), [...done(0, 'write', '2'), ...done(1, 'read', 'nil', '2')]]) {
         const text = textOf(edn(...stale, ...unjudged));
-        assert.match(text, /1 of 1 judged reads were stale.*; 1 more could not be judged/);
+        assert.match(text, /1 of 1 judged reads was stale.*; 1 more could not be judged/);
         assert.doesNotMatch(text, /every read/);
       }
     });

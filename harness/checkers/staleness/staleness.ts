@@ -125,7 +125,8 @@ function summaryPhrase({ stats }: Verdict): Phrase {
     ],
     'and',
   );
-  const stale = message('were-stale', { detail: staleReads === 0 ? '' : message('stale-by', { behind }) });
+  const detail = staleReads === 0 ? '' : message('stale-by', { behind });
+  const stale = staleReads === 1 ? message('was-stale', { detail }) : message('were-stale', { detail });
   if (unjudgedReads > 0)
     return message('stale-of-judged', { staleReads, reads, stale, unjudgedReads, unjudged });
   return joined(

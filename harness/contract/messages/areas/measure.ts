@@ -30,6 +30,10 @@ export const measureMessages = {
     en: ({ behind }) => `, by at most ${behind}`,
     es: ({ behind }) => `, con un retraso máximo de ${behind}`,
   }),
+  'was-stale': entry<Texts<'detail'>>({
+    en: ({ detail }) => `was stale${detail}`,
+    es: ({ detail }) => `fue obsoleta${detail}`,
+  }),
   'were-stale': entry<Texts<'detail'>>({
     en: ({ detail }) => `were stale${detail}`,
     es: ({ detail }) => `fueron obsoletas${detail}`,
