@@ -224,8 +224,8 @@
     en: has followers that keep new entries only in memory
     es: tiene seguidores que guardan las entradas nuevas solo en memoria
   must: [keeps]
-  mark: 75
-  loses: { keeps: 25 }
+  mark: 68
+  loses: { takes-over: 7, keeps: 25 }
   edits:
     - replace: "= entries\n                node.save()\n"
       with: "= entries\n"
