@@ -1,6 +1,8 @@
 /** `ordeal sim --test`: prints each test's verdict as it ends. */
 import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import { legible } from '../../../reports/data/text.ts';
+import { expectations } from '../../checkers/expectations.ts';
+import { promiseCheckerName } from '../../checkers/promises/record.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
@@ -97,7 +99,10 @@ function endedTest(name: string, result: TestResult, language: Language): EndedT
   }
   const stored = first.shrunk ?? first.unshrunk;
   const command = spelled((stored ?? first).repro);
-  const reason = stored?.diagnosis?.headline ?? `${first.kind}: ${first.explanation}`;
+  // The headline of a failed step or a broken promise does not say which it was.
+  const isVague = first.kind === expectations.name || first.kind === promiseCheckerName;
+  const told = stored?.diagnosis?.[isVague ? 'what' : 'headline'];
+  const reason = told ?? `${first.kind}: ${first.explanation}`;
   const details = [
     ...failureLines(first, result, language),
     commandLine(stored ? 'replay' : 'repeat', command, language),

@@ -84,6 +84,7 @@ describe("a student's self-check", () => {
         const { code, stdout, stderr } = await runCommand(args, 240);
         assert.equal(code, 1, stdout + stderr);
         assert.ok((stdout + stderr).trimEnd().split('\n').length <= 40, stdout + stderr);
+        assert.doesNotMatch(stdout, /failed: A run broke a promise/);
         // The last failure is that of the search, whose own command would quote the whole statement.
         const stored = /^✗ search failed: .* --replay (\S+)$/m.exec(stdout)![1]!;
         assert.equal((await runCommand(['sim', '--replay', stored, '--exact', '--no-store'])).code, 1);
