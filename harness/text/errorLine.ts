@@ -13,8 +13,10 @@ const goDumpEnd = /^(?:\t.*\.(?:go|s):\d+(?: .*)?|\w+ +0x[\da-f]+|exit status 2)
 export function lastLinesIn(printed: string, count: number): string {
   const lines = printed.trimEnd().split('\n');
   const cause = lines.findLastIndex((line) => goCrash.test(line));
-  const isDump = cause >= 0 && goDumpEnd.test(lines.at(-1)!);
-  return (isDump ? lines.slice(0, cause + count / 2) : lines).slice(-count).join('\n');
+  if (cause < 0 || !goDumpEnd.test(lines.at(-1)!)) return lines.slice(-count).join('\n');
+  // A call stays with its place.
+  const end = lines.findIndex((line, at) => at >= cause + count / 2 && !line.startsWith('\t'));
+  return (end < 0 ? lines : lines.slice(0, end)).slice(-count).join('\n');
 }
 
 /** Finds the line that contains the error message. Interpreters print a stack trace and their version after it. */

@@ -44,6 +44,12 @@ describe('what Go printed last', () => {
     assert.equal(errorLineIn(lastLinesIn(printed, 20)), 'accept: too many open files');
   });
 
+  it('is the cause of its crash, whatever the calls are named', () => {
+    const calls = 'main.onError()\n\t/app/main.go:9 +0x18\n'.repeat(30);
+    const printed = `panic: no leader\n\ngoroutine 5 [running]:\n${calls}`;
+    assert.equal(errorLineIn(lastLinesIn(printed, 20)), 'panic: no leader');
+  });
+
   it("may be a compiler's error with a second place", () => {
     const error = './main.go:7:6: x redeclared in this block';
     assert.equal(errorLineIn(`# app\n${error}\n\t./main.go:5:6: other declaration of x`), error);
