@@ -42,7 +42,7 @@ function endWithoutBreach(findings: readonly SearchFinding[], planned: number): 
   const runs = findings.map(({ storm, trial }) => (storm === undefined ? trial : withoutEvidence));
   const { valid, gaps } = verdictOfRuns(totalsOf(runs));
   if (storms[0] !== undefined) {
-    const isRare = !hasMore && valid === true;
+    const isRare = !hasMore && storms.length < stormsMax && valid === true;
     return { kind: 'cut-short', why: storms[0], cause: { kind: 'storm', ...(isRare && { isRare }) } };
   }
   if (hasMore) return { kind: 'cut-short', why: message('promise.too-costly', { limit }) };

@@ -310,5 +310,6 @@ describe('a search', () => {
     assert(!isRare([storm, vacuous, {}]));
     assert(!isRare([storm, { outcome: 'violated' }, {}, {}]));
     assert(!isRare([{}, {}, {}, {}, storm, storm, storm], 8));
+    assert(!isRare([{}, {}, {}, {}, storm, storm, storm]));
   });
 });
