@@ -47,8 +47,8 @@ describe('grading a cluster in virtual time', () => {
 
     // In CI, trials/outcome.test.ts names the invariant, and scoring/owners.test.ts finds its owner.
     itLong('charges an invariant that breaks in an unrelated test to the random item', async () => {
-      const path = submit('shows', { traits: 'forgets-term', manifest: state });
-      const { grades } = await graded({ runtime: 'sim', items: [durable, faults] }, [path]);
+      const path = submit('shows', { traits: 'forgets-term' });
+      const { grades } = await graded({ runtime: 'sim', ...state, items: [durable, faults] }, [path]);
       assert.deepEqual(summary(grades[0]), ['durable passed, sim held', 'faults failed, sim violated']);
       const [charged] = grades[0]?.items[1]?.trials ?? [];
       assert.match(charged?.repeat ?? '', /--test forgets-after-kill/);
@@ -56,8 +56,8 @@ describe('grading a cluster in virtual time', () => {
     });
 
     itLong('charges a correct program nothing', async () => {
-      const path = submit('right', { manifest: state });
-      const { grades } = await graded({ runtime: 'sim', items: [durable, faults] }, [path]);
+      const path = submit('right');
+      const { grades } = await graded({ runtime: 'sim', ...state, items: [durable, faults] }, [path]);
       assert.deepEqual(summary(grades[0]), ['durable passed, sim held', 'faults passed, sim held']);
     });
 

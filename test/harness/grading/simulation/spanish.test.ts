@@ -27,7 +27,7 @@ const studentsOf = (store: Program) => ({
   ...(store === raft && {
     termino: {
       source: store.source,
-      manifest: { env: { TRAITS: 'forgets-term' }, state: { path: '/state', atomic: true } },
+      manifest: { env: { TRAITS: 'forgets-term' } },
       told: /son ambos líderes/,
     },
   }),
@@ -64,7 +64,8 @@ describe('a Spanish grading', () => {
       writeFileSync(at(name, 'raft.mjs'), source);
       writeFileSync(at(name, 'submission.json'), JSON.stringify({ name, model: 'raft', run, ...manifest }));
     }
-    writeFileSync(at('rubric.json'), JSON.stringify({ ...rubric, ...store.rules }));
+    const state = store === raft ? { path: '/state', atomic: true } : undefined;
+    writeFileSync(at('rubric.json'), JSON.stringify({ ...rubric, ...store.rules, state }));
     const submissions = Object.keys(students).map((name) => at(name));
     return grade({
       submissions,
