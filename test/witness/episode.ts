@@ -21,6 +21,8 @@ export interface Note {
   readonly bytes?: number;
   readonly zeroed?: number;
   readonly altered?: number;
+  /** The number of bytes before the first wrong one. */
+  readonly intact?: number;
 }
 
 /** One way of pinging, from one node to another. */

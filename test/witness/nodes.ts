@@ -141,15 +141,22 @@ export const otherwiseRightClocks: Check = (episode) => {
 
 interface Remains extends Required<Pick<Note, 'zeroed' | 'altered'>> {
   readonly missing: number;
+  /** Whether every write that the witness has noted is still there. */
+  readonly hasNotedWrites: boolean;
 }
 
 const fileIs =
   (file: string, holds: (remains: Remains) => boolean, otherwise: string): Check =>
   (episode) => {
     const remains = episode.targets.map((node): Remains => {
-      const { ms, bytes, zeroed, altered } = episode.seen('found', episode.whole, { node, file })[0]!;
+      const { ms, bytes, zeroed, altered, intact } = episode.seen('found', episode.whole, { node, file })[0]!;
       const written = episode.seen('wrote', [-Infinity, ms], { node, file }).at(-1)!.bytes!;
-      return { missing: written - bytes!, zeroed: zeroed!, altered: altered! };
+      return {
+        missing: written - bytes!,
+        zeroed: zeroed!,
+        altered: altered!,
+        hasNotedWrites: intact! >= written,
+      };
     });
     assertEach(remains, holds, `the ${file} file ${otherwise}`);
   };
@@ -157,6 +164,8 @@ const fileIs =
 const isIntact = ({ missing, zeroed, altered }: Remains): boolean => missing <= 0 && zeroed + altered === 0;
 
 export const syncedDataIntact: Check = fileIs('synced', isIntact, 'was damaged');
+/** A write is noted after its sync. The power can fail during the next sync, and damage that block. */
+export const finishedSyncsIntact: Check = fileIs('synced', (left) => left.hasNotedWrites, 'was damaged');
 export const unsyncedDataIntact: Check = fileIs('unsynced', isIntact, 'was damaged');
 export const unsyncedDataCut: Check = fileIs(
   'unsynced',

@@ -98,7 +98,7 @@ const ofProcesses = [
 ];
 
 const powerLoss = (damage: string, check: Check): Row =>
-  row('disk', { ...n1, damage }, killed, node.syncedDataIntact, check);
+  row('disk', { ...n1, damage }, killed, node.finishedSyncsIntact, check);
 
 const onDisk = (fault: string, params: JsonObject, ...sees: readonly Check[]): Row =>
   row(fault, params, { sees: [node.othersRunning, ...sees], never: [node.sigterm] });

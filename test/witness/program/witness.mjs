@@ -123,7 +123,8 @@ function keepWriting(file) {
   if (left) {
     const zeroed = left.filter((byte) => byte === 0).length;
     const altered = left.filter((byte) => byte !== block[0]).length - zeroed;
-    note('found', { file, bytes: left.length, zeroed, altered });
+    const intact = /^x*/.exec(left.toString('latin1'))[0].length;
+    note('found', { file, bytes: left.length, zeroed, altered, intact });
   }
   const descriptor = fs.openSync(path, 'w');
   fs.fsyncSync(descriptor);

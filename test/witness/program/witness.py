@@ -137,7 +137,9 @@ async def keep_writing(name):
     left = tried('read', pathlib.Path(path).read_bytes) if os.path.exists(path) else None
     if left is not None:
         zeroed = left.count(0)
-        note('found', file=name, bytes=len(left), zeroed=zeroed, altered=len(left) - left.count(b'x') - zeroed)
+        altered = len(left) - left.count(b'x') - zeroed
+        intact = len(left) - len(left.lstrip(b'x'))
+        note('found', file=name, bytes=len(left), zeroed=zeroed, altered=altered, intact=intact)
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
     os.fsync(descriptor)
     os.fsync(os.open(DATA, os.O_RDONLY))
