@@ -40,10 +40,12 @@ static struct sock_filter filter[] = {
     /* These can sync without a system call. Programs fall back to ordinary calls, as on a kernel that lacks them. */
     REFUSE(SYS_io_uring_setup), REFUSE(SYS_io_setup),
 
-    /* Shared mappings of files. Any other call skips these six instructions. */
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_mmap, 0, 6),
+    /* Shared mappings of files. Any other call skips these eight instructions. */
+    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_mmap, 0, 8),
     LOAD(args[3]),
     IF(BPF_JSET, MAP_ANONYMOUS, SECCOMP_RET_ALLOW),
+    /* Only persistent memory allows this. The watcher would count the attempt as a mapping. */
+    IF(BPF_JSET, MAP_SYNC, SECCOMP_RET_ERRNO | EOPNOTSUPP),
     IF(BPF_JSET, MAP_SHARED, SECCOMP_RET_USER_NOTIF),
     RETURN(SECCOMP_RET_ALLOW),
 

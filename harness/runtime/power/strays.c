@@ -41,7 +41,7 @@ void on_stray_write(Disk *disk, Reach reach, const char *link, const char *path,
     stray = &disk->strays[disk->stray_count++];
     *stray = (Stray){status->st_dev, status->st_ino, open(link, O_PATH), .path = strdup(path)};
   }
-  /* The latest way counts: InnoDB tries to map its log, and then writes it directly. */
+  /* The latest way counts. */
   stray->reach = reach;
   stray->writes++;
 }

@@ -51,6 +51,8 @@ export function command(node: DatabaseNode): readonly string[] {
     'max-connections': 2 * clients + 20,
     'innodb-buffer-pool-size': '64M',
     'innodb-flush-log-at-trx-commit': losesPower ? 1 : 2,
+    // A power loss cannot undo direct writes, so one before the log's sync would leave the verdict unknown.
+    ...(losesPower && { 'loose-innodb-log-file-buffering': 'on' }),
     'transaction-isolation': String(options['isolation']).toUpperCase(),
     // The `loose-` prefix makes older servers ignore this setting, which is correct only when it is off.
     [`${options['snapshotIsolation'] === 'off' ? 'loose-' : ''}innodb-snapshot-isolation`]:

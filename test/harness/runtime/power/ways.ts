@@ -72,6 +72,10 @@ const temporary = 'fd, name = tempfile.mkstemp(); os.write(fd, b"kept")';
 const unnamed = 'fd = os.open(data, os.O_RDWR | os.O_TMPFILE); os.write(fd, b"kept")';
 const link = 'os.link(f"/proc/self/fd/{fd}", inside, src_dir_fd=fd)';
 const mapped = 'import mmap; fd = os.open(inside, os.O_RDWR | os.O_CREAT); os.ftruncate(fd, 4); os.fsync(fd)';
+/** As InnoDB opens its log. The flags are MAP_SHARED_VALIDATE and MAP_SYNC. */
+const triesMapSync = `${mapped}
+    try: mmap.mmap(fd, 4, 0x80003)
+    except OSError: os.fsync(write(inside))`;
 
 export const ways: readonly Way[] = [
   way('a plain write', python('write(inside)'), 'lost'),
@@ -81,6 +85,7 @@ export const ways: readonly Way[] = [
   way('O_DSYNC', python('write(inside, os.O_DSYNC)'), 'kept', 'refused'),
   way('RWF_DSYNC', python('os.pwritev(write(inside), [b"kept"], 0, os.RWF_DSYNC)'), 'kept', 'refused'),
   way('mmap', python(`${mapped}; mmap.mmap(fd, 4).write(b"kept")`), 'unknown', 'refused'),
+  way('fsync after trying MAP_SYNC', python(triesMapSync), 'kept', 'refused'),
 
   way('fsync in C', libc('assert libc.fsync(write(inside)) == 0'), 'kept', 'kept', 'refused'),
   way('fsync in C of a closed file', libc('write(inside); assert libc.fsync(999) == -1'), 'lost'),
