@@ -340,6 +340,8 @@ export class Absences {
     const { description, config, awaitsCatchUp } = this.options;
     const isElected = description.leadership.value === 'elected';
     const isWhole = faults.down.length === 0 && others.length + 1 === config.nodes;
-    return isElected && isWhole && awaitsCatchUp === true && progress.isDemandedOf(others);
+    // A schedule may let a timed fault outlast the time limit.
+    const isOnlyFault = faults.active.length === 1;
+    return isElected && isWhole && isOnlyFault && awaitsCatchUp === true && progress.isDemandedOf(others);
   }
 }
