@@ -210,3 +210,16 @@ describe('a seed with a silent node', () => {
     assert.deepEqual([summary.valid, ...summary.gaps.map(({ code }) => code)], ['unknown', 'no-success']);
   });
 });
+
+describe('the warnings of the tests that open a campaign', () => {
+  it('are those of the first test that has any', () => {
+    const [seed] = trialsOf([correct]);
+    const tests = [[], ['first'], ['second']].map((caveats, at) => ({
+      ...seed,
+      test: `test-${at}`,
+      caveats,
+    }));
+    const { caveats } = english(tallyOf([...tests, seed]).summary());
+    assert.deepEqual([caveats.includes('first'), caveats.includes('second')], [true, false]);
+  });
+});

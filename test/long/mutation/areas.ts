@@ -32,9 +32,12 @@ export const areas: readonly Area[] = [
     ],
   },
   {
-    name: 'held fault',
+    name: 'absences',
     sources: ['harness/run/absences/absences.ts'],
-    tests: ['test/harness/run/absences/leader.test.ts'],
+    tests: [
+      'test/harness/run/absences/{leader,turns,shards}.test.ts',
+      'test/harness/run/situations/player.test.ts',
+    ],
   },
   {
     name: 'scoring',

@@ -58,6 +58,13 @@ describe('a list of graded seeds', () => {
   for (const [name, names, expected] of rows)
     it(name, () => assert.deepEqual(english(verdictOfList(findingsOf(names))), expected));
 
+  it('fails by the first seed that served only after its faults, if a third did', () => {
+    const [first, second, third] = findingsOf(correct(3));
+    const unserved = { ...second!, trial: { ...second!.trial, outcome: 'unserved' } } as const;
+    const verdict = verdictOfList([first!, unserved, unserved, unserved, third!]);
+    assert.deepEqual(verdict, { kind: 'failed', at: 1 });
+  });
+
   it('sets no seed aside whose violation rests on an assumption, and lets no real run clear it', () => {
     const [first, ...others] = findingsOf(correct(10));
     const trial = { ...first!.trial, outcome: 'undecided', isAssumed: true } as const;
