@@ -92,7 +92,7 @@ describe('a test of Raft', function () {
 
   itLong('has to serve at the end of a timed seed', async () => {
     // In this seed, a write succeeds before the two terms are used up. Without one, the verdict would be unknown.
-    const seeds = { profile: 'crash', nodes: 3, rate: 5, seed: 2, seeds: 1, jobs: 1, store: false };
+    const seeds = { profile: 'crash', nodes: 3, rate: 5, seed: 8, seeds: 1, jobs: 1, store: false };
     const { failures } = await simulate({ ...descriptions.test('two-terms'), ...seeds });
     assert.equal(failures[0]?.kind, 'stall');
   });
