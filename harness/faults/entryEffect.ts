@@ -1,6 +1,7 @@
 /** The effect of a schedule entry: its fault's effect, after defaults have been filled in and its role applied. */
 import type { NodeId } from '../base/ids.ts';
 import { createPrng, type Prng } from '../base/prng.ts';
+import { message } from '../contract/messages/index.ts';
 import type { Roles } from '../contract/roster.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type ClusterView, type Fault, type FaultEffect, type Unavailable } from './fault.ts';
@@ -24,6 +25,9 @@ export function effectOf(
   const { role } = given;
   if (role !== undefined && isLinkFault(fault) && namesLinks(given))
     throw new MalformedEntry('a fault takes either "role", or "from" and "to", or "between"');
+  const named = ['nodes', 'from', 'to', 'between'].flatMap((name) => [given[name]].flat(2));
+  const gone = view.membership?.former.find((node) => named.includes(node) && !view.nodes.includes(node));
+  if (gone !== undefined) return { unavailable: message('not-a-member', { node: gone }).text };
   const params = { ...defaultsOf(fault, given), ...given };
   // The links of a role also lead to the other roles.
   const effect = fault.effect(params, isLinkFault(fault) ? view : withinRole(params, view), prng);

@@ -7,7 +7,10 @@ import {
   type MembershipView,
   type Unavailable,
 } from '../../../harness/faults/fault.ts';
+import { effectOf } from '../../../harness/faults/entryEffect.ts';
+import { faultOf } from '../../../harness/faults/index.ts';
 import { membership } from '../../../harness/faults/membership.ts';
+import { MembershipTracker } from '../../../harness/faults/membershipTracker.ts';
 import { rejoinEmpty } from '../../../harness/faults/rejoinEmpty.ts';
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
@@ -20,7 +23,7 @@ function view(change: Partial<MembershipView> = {}, leader: NodeId | null = n3):
   return {
     nodes,
     leader,
-    membership: { fresh: n6, free: nodes, mayShrink: true, mayLoseDisk: true, ...change },
+    membership: { fresh: n6, free: nodes, former: [], mayShrink: true, mayLoseDisk: true, ...change },
   };
 }
 
@@ -129,4 +132,28 @@ describe('the rejoin-empty fault', () => {
     assert.match(why(lose(view({ mayLoseDisk: false }))), /could lose the majority/);
     assert.match(why(lose({ nodes, leader: n3 })), /does not support membership changes/);
   });
+});
+
+describe('an entry that names a node which has left the cluster', () => {
+  const entries: readonly (readonly [string, ScheduleEntry['params']])[] = [
+    ['kill', { nodes: ['n2', 'n3'] }],
+    ['membership', { mode: 'remove', nodes: ['n3'] }],
+    ['partition', { from: ['n1'], to: ['n3'] }],
+    ['partition', { between: [['n3'], ['n1']] }],
+  ];
+  for (const [fault, params] of entries)
+    it(`has no target: ${fault} ${JSON.stringify(params)}`, () => {
+      const tracker = new MembershipTracker(nodes, false);
+      const effectNow = () =>
+        effectOf(
+          faultOf({ fault }),
+          params,
+          { nodes: tracker.members, leader: null, membership: tracker.view },
+          createPrng(1),
+        );
+      tracker.start(0, { leaves: n3, joins: null, isPermanent: false, isLost: false });
+      assert.equal(why(effectNow()), 'n3 is not a member');
+      tracker.end(0);
+      assert(!('unavailable' in effectNow()));
+    });
 });

@@ -82,9 +82,21 @@ describe('membership tracking', () => {
 
   it('allows no removal or disk loss that could lose the majority', () => {
     const tracker = new MembershipTracker(three, false);
-    assert.deepEqual(tracker.view, { fresh: n4, free: three, mayShrink: true, mayLoseDisk: true });
+    assert.deepEqual(tracker.view, {
+      fresh: n4,
+      free: three,
+      former: [],
+      mayShrink: true,
+      mayLoseDisk: true,
+    });
     tracker.start(1, { leaves: n1, joins: null, isPermanent: false, isLost: false });
-    assert.deepEqual(tracker.view, { fresh: n4, free: [n2, n3], mayShrink: false, mayLoseDisk: false });
+    assert.deepEqual(tracker.view, {
+      fresh: n4,
+      free: [n2, n3],
+      former: [n1],
+      mayShrink: false,
+      mayLoseDisk: false,
+    });
     settle(tracker);
     assert.equal(tracker.view.mayLoseDisk, false, 'neither of two members may be lost');
     assert.equal(new MembershipTracker([n1], false).view?.mayShrink, false);

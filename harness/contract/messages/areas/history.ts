@@ -230,6 +230,10 @@ export const historyMessages = {
     en: ({ node }) => `${node} is involved in another membership fault`,
     es: ({ node }) => `${node} participa en otro cambio de miembros`,
   }),
+  'not-a-member': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} is not a member`,
+    es: ({ node }) => `${node} no es miembro`,
+  }),
   'member-still-away': entry({
     en: () => 'the previous membership change is not complete',
     es: () => 'el cambio de miembros anterior no ha terminado',
