@@ -267,15 +267,18 @@ export class Absences {
 
   /** Returns how long the others needed to accept a write, or null if they accepted none. */
   private *awaitOthers(stage: Stage, turn: Turn): Waits<number | null> {
-    const { port, progress } = this.run;
+    const { port, progress, faults } = this.run;
     const { wait } = stage;
     const { node, sinceMs, limitMs, isShard } = turn;
     const others = stage.except(node);
     const awayMs = (): number => Math.round(port.elapsedMs() - sinceMs);
+    // A schedule may let a timed fault outlast the time limit.
+    const isOnlyFault = (): boolean => faults.active.length === 1;
+    const wasOnlyFault = isOnlyFault();
     let hasServed = yield* isShard
       ? this.awaitHeir(stage, turn)
       : wait.firstWrite(others, limitMs / wait.paceMs);
-    if (!hasServed && !isShard && this.isTakeoverClaimed(others)) {
+    if (!hasServed && !isShard && wasOnlyFault && isOnlyFault() && this.isTakeoverClaimed(others)) {
       const furtherMs = this.options.isLive === true ? absenceLimits.usualMs : undefined;
       hasServed = (yield* progress.demandAfter(others, awayMs(), furtherMs)) !== undefined;
     }
@@ -340,8 +343,6 @@ export class Absences {
     const { description, config, awaitsCatchUp } = this.options;
     const isElected = description.leadership.value === 'elected';
     const isWhole = faults.down.length === 0 && others.length + 1 === config.nodes;
-    // A schedule may let a timed fault outlast the time limit.
-    const isOnlyFault = faults.active.length === 1;
-    return isElected && isWhole && isOnlyFault && awaitsCatchUp === true && progress.isDemandedOf(others);
+    return isElected && isWhole && awaitsCatchUp === true && progress.isDemandedOf(others);
   }
 }

@@ -126,6 +126,8 @@ describe('the turns of the nodes', () => {
       assert.equal(play(five, { options }).failure?.kind, 'stall');
       const { failure, turns } = play(five, { options, timed });
       assert.deepEqual([failure, turns[0].awayMs], [null, 30_000]);
+      const endsInTurn = play(five, { options, timed: [{ ...timed[0], durationMs: 25_000 }] });
+      assert.equal(endsInTurn.turns[0].awayMs, 30_000);
     });
   });
 });
