@@ -316,13 +316,6 @@ describe('the limits of what samples prove', () => {
 
     'a truncation that leaves a term where it started': [truncates, 'at index 4$'],
     'a truncation that may be a snapshot': [shrinks],
-    'a log that fits another after a snapshot, though it never shrank': [
-      [leader(1, 2, logOf(4, 1, 1, 2, 2)), follower(2, 2, logOf(3, 1, 2, 2))],
-    ],
-    'a log that fits another after no snapshot': [
-      [leader(1, 3, logOf(4, 1, 1, 3, 3)), follower(2, 3, logOf(3, 2, 2, 2))],
-      'at index',
-    ],
     'the same, if the log says where it starts': [
       [leader(1, 1, after(1, 2, 1, 1, 1)), leader(1, 1, after(1, 2, 1, 1))],
       'at index 3$',
@@ -339,6 +332,13 @@ describe('the limits of what samples prove', () => {
         leader(2, 2, logOf(4, 1, 1, 2, 2)),
       ],
       'at index 3$',
+    ],
+    'a log that fits another after a snapshot, though it never shrank': [
+      [leader(1, 2, logOf(4, 1, 1, 2, 2)), follower(2, 2, logOf(3, 1, 2, 2))],
+    ],
+    'a log that fits another after no snapshot': [
+      [leader(1, 3, logOf(4, 1, 1, 3, 3)), follower(2, 3, logOf(3, 2, 2, 2))],
+      'at index',
     ],
     'logs that are all compacted alike, by as many entries as the leader has yet to commit': [
       [
