@@ -26,7 +26,7 @@ export function effectOf(
   if (role !== undefined && isLinkFault(fault) && namesLinks(given))
     throw new MalformedEntry('a fault takes either "role", or "from" and "to", or "between"');
   const named = ['nodes', 'from', 'to', 'between'].flatMap((name) => [given[name]].flat(2));
-  const gone = view.membership?.former.find((node) => named.includes(node) && !view.nodes.includes(node));
+  const gone = view.membership?.known.find((node) => named.includes(node) && !view.nodes.includes(node));
   if (gone !== undefined) return { unavailable: message('not-a-member', { node: gone }).text };
   const params = { ...defaultsOf(fault, given), ...given };
   // The links of a role also lead to the other roles.

@@ -34,8 +34,8 @@ export interface MembershipView {
   readonly fresh: NodeId | null;
   /** The members that no other entry is adding or removing, and whose disks are not lost. */
   readonly free: readonly NodeId[];
-  /** The nodes that an entry has removed, for now or for good. */
-  readonly former: readonly NodeId[];
+  /** The present members, and all that have left or lost their disks. */
+  readonly known: readonly NodeId[];
   /** Whether a majority of the initial cluster size would remain after one more removal. */
   readonly mayShrink: boolean;
   /** Whether a majority with complete data would remain after losing one more disk. */

@@ -93,7 +93,7 @@ export class MembershipTracker {
     return {
       fresh: this.lastNumber < nodesMax ? nodeId(this.lastNumber + 1) : null,
       free: this.members.filter((node) => !involved.has(node) && !this.lost.has(node)),
-      former: [...this.statuses.keys()].filter((node) => !this.desired.has(node)),
+      known: [...this.statuses.keys()],
       mayShrink: size - temporaryCount - 1 >= majority(this.initialSize),
       mayLoseDisk: this.isSettled && !this.hasLostMember && size - 1 >= majority(size),
       ...(this.hooked && { hooks: { nodes: this.hooked, isBusy: effects.length > 0 || !this.isSettled } }),

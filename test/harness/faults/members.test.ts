@@ -23,7 +23,7 @@ function view(change: Partial<MembershipView> = {}, leader: NodeId | null = n3):
   return {
     nodes,
     leader,
-    membership: { fresh: n6, free: nodes, former: [], mayShrink: true, mayLoseDisk: true, ...change },
+    membership: { fresh: n6, free: nodes, known: nodes, mayShrink: true, mayLoseDisk: true, ...change },
   };
 }
 

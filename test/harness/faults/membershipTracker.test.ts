@@ -85,7 +85,7 @@ describe('membership tracking', () => {
     assert.deepEqual(tracker.view, {
       fresh: n4,
       free: three,
-      former: [],
+      known: three,
       mayShrink: true,
       mayLoseDisk: true,
     });
@@ -93,7 +93,7 @@ describe('membership tracking', () => {
     assert.deepEqual(tracker.view, {
       fresh: n4,
       free: [n2, n3],
-      former: [n1],
+      known: three,
       mayShrink: false,
       mayLoseDisk: false,
     });

@@ -15,6 +15,15 @@ describe('the nemesis with membership changes', () => {
     return nemesis.changed(node, standing);
   };
 
+  it('skips an entry that names a node whose disk is lost', () => {
+    const lost = [schedule[1], entry(2, 'kill', 3500, 100, { nodes: ['n3'] })];
+    const nemesis = new Nemesis({ nodes, schedule: lost, changesMembers: true });
+    nemesis.advance(3000, n1);
+    nemesis.performed([]);
+    const [skipped] = nemesis.advance(3500, n1).events;
+    assert.deepEqual([skipped.f, skipped.value.why], ['unavailable-kill', 'n3 is not a member']);
+  });
+
   it('creates new nodes first, records changes once confirmed, and discards removed nodes', () => {
     const nemesis = new Nemesis({ nodes, schedule, changesMembers: true });
     assert.deepEqual(nemesis.advance(1000, n1).actions, [{ kind: 'create', node: n6 }]);
