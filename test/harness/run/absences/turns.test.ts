@@ -3,22 +3,34 @@ import assert from 'node:assert/strict';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
-import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
+import { faultEventsIn, type FaultEvent } from '../../../../harness/contract/faultEvent.ts';
+import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
+import type { ScheduleEntry } from '../../../../harness/contract/schedule.ts';
 import { planRun } from '../../../../harness/engine/plan.ts';
 import { absenceEntries } from '../../../../harness/faults/heldFault.ts';
 import { Runner } from '../../../../harness/run/runner.ts';
+import type { RunnerOptions } from '../../../../harness/run/runnerOptions.ts';
 import { quietPersonality } from '../../../../harness/simulator/personality.ts';
 import { simulatedReference } from '../../../../harness/targets/reference/simulated.ts';
 
 const limitMs = 2000;
 
-function planOf(settings) {
+function planOf(settings: RunSettings) {
   const target = simulatedReference({ model: 'raft', nodes: 3, seed: 1, rate: 10, ...settings });
   return planRun(target, { ...target.settings, timeLimit: limitMs / 1000, entries: [] });
 }
 
-/** `timed` are further entries of the schedule, and `options` replace those of the runner. */
-function play(settings, { faults = ['partition', 'kill'], timed = [], options = {} } = {}) {
+interface Variation {
+  readonly faults?: readonly string[];
+  /** Further entries of the schedule. */
+  readonly timed?: readonly Omit<ScheduleEntry, 'id' | 'seed'>[];
+  readonly options?: Partial<RunnerOptions>;
+}
+
+function play(
+  settings: RunSettings,
+  { faults = ['partition', 'kill'], timed = [], options = {} }: Variation = {},
+) {
   const plan = planOf(settings);
   const others = timed.map((entry, id) => ({ ...entry, id, seed: '' }));
   const schedule = [...others, ...absenceEntries(faults, 30_000, { ...plan.config, schedule: others })];
@@ -30,12 +42,13 @@ function play(settings, { faults = ['partition', 'kill'], timed = [], options = 
     prng: createPrng(1),
   });
   const events = faultEventsIn(history).map((event) => ({ ...event, ms: event.timeNs / 1e6 }));
-  const ofKind = (kind) => events.filter((event) => event.kind === kind);
+  const ofKind = <Kind extends FaultEvent['kind']>(kind: Kind) =>
+    events.filter((event): event is Extract<typeof event, { kind: Kind }> => event.kind === kind);
   return { history, failure, ofKind, turns: ofKind('absence') };
 }
 
 const fixedLeader = { model: 'leader-follower', set: ['failover=none'] };
-const secondsOf = (ms) => Math.round(ms / 1000);
+const secondsOf = (ms: number) => Math.round(ms / 1000);
 
 describe('the turns of the nodes', () => {
   it('follow the time limit, and take each node away once, alone', () => {
@@ -137,7 +150,7 @@ describe('a disk that fails until the others serve', () => {
     const params = { nodes: ['n1'], call: 'sync', untilServed: true };
     const timed = [{ fault: 'disk-error', atMs: limitMs, durationMs: 30_000, params }];
     const { failure, ofKind } = play({}, { faults: [], timed });
-    const [[start], [stop], [heal]] = ['start', 'stop', 'heal'].map(ofKind);
+    const [[start], [stop], [heal]] = [ofKind('start'), ofKind('stop'), ofKind('heal')];
     assert.deepEqual([failure, start.fault], [null, 'disk-error']);
     assert.ok(limitMs <= start.ms && start.ms < stop.ms && stop.index < heal.index && stop.ms < 10_000);
   });
