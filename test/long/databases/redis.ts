@@ -23,7 +23,8 @@ export const redisFindings: readonly Finding[] = [
   },
   {
     name: 'a primary that lacks replicas refuses writes, a second too late',
-    args: ['--set', 'minReplicas=1', '--faults', 'partition'],
+    // After a cut that resets connections only a few writes are lost, and in a register later ones may hide them.
+    args: ['--workload', 'set', '--set', 'minReplicas=1', '--faults', 'partition'],
     verdict: 'violated',
   },
 ];
