@@ -101,11 +101,8 @@ describe('the turns of the nodes', () => {
   it('are short for the only node at which clients write, and say so', () => {
     const profile = { ...keyValueProfile, writesAtFirst: true };
     const { turns } = play(fixedLeader, { options: { profile } });
-    assert.deepEqual(turns.map(({ node, isUnasked }) => [node, isUnasked]).sort(), [
-      ['n1', true],
-      ['n2', undefined],
-      ['n3', undefined],
-    ]);
+    const unasked = Object.fromEntries(turns.map(({ node, isUnasked }) => [node, isUnasked]));
+    assert.deepEqual(unasked, { n1: true, n2: undefined, n3: undefined });
     assert.equal(turns.find(({ isUnasked }) => isUnasked).awayMs, 3000);
   });
 
