@@ -16,7 +16,7 @@ import { waitingWritesMax } from '../../client/waitingWrites.ts';
 import { absenceEvent, absenceLimits, type Absence } from '../../contract/absence.ts';
 import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
-import { decodeFaultEvent, type HoldOutcome } from '../../contract/faultEvent.ts';
+import { decodeFaultEvent, type FaultEvent, type HoldOutcome } from '../../contract/faultEvent.ts';
 import { ordinaryPace } from '../../contract/pace.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
@@ -79,6 +79,8 @@ export class Absences {
   /** The faults under which the leader was replaced, with no other fault active. */
   private readonly exercised = new Set<string>();
   private leaderChanges = 0;
+  /** How many faults have started in the run. */
+  private starts = 0;
 
   constructor(run: DirectedRun, options: RunnerOptions) {
     this.run = run;
@@ -120,12 +122,17 @@ export class Absences {
 
   observe(op: Op): void {
     if (op.process !== 'nemesis') this.reactions.observe(op);
-    else this.attempt = attemptOf(decodeFaultEvent(op)) ?? this.attempt;
+    else this.onFaultEvent(decodeFaultEvent(op));
   }
 
   /** The run is about to heal, perhaps in the middle of a turn. */
   onEnd(): void {
     this.run.clients.endWaiting(this.run.port.nowNs);
+  }
+
+  private onFaultEvent(event: FaultEvent): void {
+    if (event.kind === 'start') this.starts++;
+    this.attempt = attemptOf(event) ?? this.attempt;
   }
 
   private *playAll(): Waits {
@@ -272,15 +279,17 @@ export class Absences {
     const { node, sinceMs, limitMs, isShard } = turn;
     const others = stage.except(node);
     const awayMs = (): number => Math.round(port.elapsedMs() - sinceMs);
-    // A schedule may let a timed fault outlast the time limit.
-    const isOnlyFault = (): boolean => faults.active.length === 1;
-    const wasOnlyFault = isOnlyFault();
+    // A timed fault may start late or outlast the time limit, and so may a restart. Either could keep the others from serving.
+    const wasOnlyFault = faults.active.length === 1 && !this.steps.isStarting;
+    const { starts } = this;
+    const isOnlyFault = (): boolean => wasOnlyFault && faults.active.length === 1 && this.starts === starts;
     let hasServed = yield* isShard
       ? this.awaitHeir(stage, turn)
       : wait.firstWrite(others, limitMs / wait.paceMs);
-    if (!hasServed && !isShard && wasOnlyFault && isOnlyFault() && this.isTakeoverClaimed(others)) {
+    if (!hasServed && !isShard && isOnlyFault() && this.isTakeoverClaimed(others)) {
       const furtherMs = this.options.isLive === true ? absenceLimits.usualMs : undefined;
       hasServed = (yield* progress.demandAfter(others, awayMs(), furtherMs)) !== undefined;
+      if (!isOnlyFault()) progress.stall = undefined;
     }
     if (!hasServed) {
       this.vain++;

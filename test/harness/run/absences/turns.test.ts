@@ -138,6 +138,16 @@ describe('the turns of the nodes', () => {
       assert.deepEqual([failure, turns[0].awayMs], [null, 30_000]);
       const endsInTurn = play(five, { options, timed: [{ ...timed[0], durationMs: 25_000 }] });
       assert.equal(endsInTurn.turns[0].awayMs, 30_000);
+      // It falls wholly into the first wait, and then into the further one.
+      for (const atMs of [10_000, 40_000]) {
+        const late = play(five, { options, timed: [{ ...timed[0], atMs, durationMs: 5000 }] });
+        const [away, kill] = late.ofKind('start');
+        assert.ok(away.ms < kill.ms && kill.ms < late.turns[0].ms, `the fault at ${atMs} ms missed the turn`);
+        assert.ok(
+          late.failure.timeNs > late.turns[0].timeNs,
+          'only a later turn of the leader may be a stall',
+        );
+      }
     });
   });
 });
