@@ -15,6 +15,10 @@ interface Watched {
   readonly terms: Terms;
   readonly commit: number;
   readonly highestCommit: number;
+  /** The log has been short, or may have lost entries. */
+  readonly hasShrunk: boolean;
+  /** It has contradicted a log that it would fit after a snapshot. */
+  readonly hasRival: boolean;
   /** The highest commit index at the latest sign. */
   readonly signAt: number | undefined;
 }
@@ -25,7 +29,8 @@ interface Watched {
  * with a sign vouches for no other, since its commit index may lag by just as many entries as all have dropped.
  *
  * A snapshot need not shorten a log, as when an empty follower gets one. So it is also a sign if a log contradicts another only as
- * long as it is taken for whole.
+ * long as it is taken for whole. A true conflict can look like that for the rest of a run, which may end while every commit index lags.
+ * So without other signs, only a log's first contradiction counts, and is void as soon as the log ends at a later commit index.
  */
 export function compactionSigns(
   samples: readonly Sample[],
@@ -39,11 +44,14 @@ export function compactionSigns(
     const highestCommit = Math.max(commit, before?.highestCommit ?? 0);
     const fitsLater = ([own, other]: Rivals): boolean =>
       own.node === node && fitsAfterSnapshot(terms, other.log!.terms, highestCommit);
-    const isSign =
-      terms.last < commit ||
-      (before !== undefined && mayHaveMoved(before.terms, terms)) ||
-      rivals.get(timeNs)?.some(fitsLater) === true;
-    nodes.set(node, { terms, commit, highestCommit, signAt: isSign ? highestCommit : before?.signAt });
+    const isShrunk = terms.last < commit || (before !== undefined && mayHaveMoved(before.terms, terms));
+    const hasShrunk = isShrunk || before?.hasShrunk === true;
+    const hadRival = before?.hasRival === true;
+    const isRival = (hasShrunk || !hadRival) && rivals.get(timeNs)?.some(fitsLater) === true;
+    let signAt = before?.signAt;
+    if (isShrunk || isRival) signAt = highestCommit;
+    else if (!hasShrunk && commit === terms.last && commit > (signAt ?? 0)) signAt = undefined;
+    nodes.set(node, { terms, commit, highestCommit, hasShrunk, hasRival: hadRival || isRival, signAt });
   }
   const last = [...nodes.values()];
   const witnesses = last.filter(({ signAt }) => signAt === undefined);

@@ -205,6 +205,11 @@ describe('the check of sampled Raft states', () => {
 });
 
 describe('the limits of what samples prove', () => {
+  /** The follower's log has this length, and is the leader's without its first entry. */
+  const conflict = (length: number, commit: number): Step[] => {
+    const rest = Array.from({ length: length - 1 }, () => 2);
+    return [leader(1, 2, logOf(commit, 1, 1, ...rest)), follower(2, 2, logOf(commit, 1, ...rest))];
+  };
   const restart = (node: number): Step => [node, 'restart'];
   const votes = (votedFor: string | number | null): JsonObject => ({ votedFor });
   const after = (logFrom: number, commit: number, ...log: number[]): JsonObject => ({ logFrom, commit, log });
@@ -335,6 +340,16 @@ describe('the limits of what samples prove', () => {
     ],
     'a log that fits another after a snapshot, though it never shrank': [
       [leader(1, 2, logOf(4, 1, 1, 2, 2)), follower(2, 2, logOf(3, 1, 2, 2))],
+    ],
+    'the same, if the conflict lasts, and the log has ended at a later commit before all commits lag': [
+      [...conflict(3, 2), ...conflict(3, 3), ...conflict(5, 4)],
+      'but differ before it',
+    ],
+    'the same, if it has never ended at a later commit': [
+      [...conflict(3, 2), ...conflict(4, 3), ...conflict(5, 4)],
+    ],
+    'the same, if it has ended at a later commit, but also before one': [
+      [...conflict(3, 2), ...conflict(3, 3), ...conflict(3, 4), ...conflict(6, 5)],
     ],
     'a log that fits another after no snapshot': [
       [leader(1, 3, logOf(4, 1, 1, 3, 3)), follower(2, 3, logOf(3, 2, 2, 2))],

@@ -56,6 +56,13 @@ describeDeeper('a correct execution of Raft', (isDeep) => {
     assert.equal(verdictWith(numberedStyles['snapshots']!).failure, null);
   });
 
+  it('is left in doubt if a compacted log ends at its commit index by chance', () => {
+    const style = silentStyles['snapshots at one node, without logFrom']!;
+    const view = { style, gapMax: 10, isAtomic: true };
+    const { failure, ifWhole } = verdictOf(executionOf(190).slice(0, 250), view, createPrng('190/250'));
+    assert.deepEqual([failure, ifWhole?.kind], [null, 'monotonic-commit']);
+  });
+
   it('is accused if a view that lags or tears is declared atomic', () => {
     const style = numberedStyles['snapshots']!;
     for (const view of [{ lag: lags['by two steps']! }, { isTorn: true }]) {
