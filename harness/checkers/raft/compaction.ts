@@ -54,7 +54,7 @@ export function compactionSigns(
     nodes.set(node, { terms, commit, highestCommit, hasShrunk, hasRival: hadRival || isRival, signAt });
   }
   const last = [...nodes.values()];
-  const witnesses = last.filter(({ signAt }) => signAt === undefined);
+  const witnesses = last.filter(({ hasShrunk, hasRival }) => !hasShrunk && !hasRival);
   const isInDoubt = ({ terms, commit, signAt }: Watched): boolean => {
     if (signAt === undefined) return false;
     if (commit <= signAt) return true;
